@@ -1,4 +1,4 @@
-# Settings and milestones that topics share. See resources/manual/writing-lessons.md for the format.
+# Settings and events that topics share. See app/session/sandbox/README.md for the format.
 settings:
   - name: latency
     label: Message delay
@@ -12,20 +12,29 @@ settings:
   - name: reorder
     label: Reorder messages
     tooltip: Allows messages on the same link to arrive out of order.
-milestones:
+events:
   - {event: server.crashed, label: ["{server} crashes", Crash]}
   - {event: server.restarted, label: ["{server} restarts", Restart]}
-  - {event: server.slowed, with: factor, label: ["{server} slows down", Slowdown]}
-  - {event: server.slowed, label: ["{server} at full speed", Full speed]}
+  - event: server.slowed
+    label: ["{server} at full speed", Full speed]
+    cases:
+      - {with: factor, label: ["{server} slows down", Slowdown]}
   - {event: network.cut, label: Link cut}
-  - {event: network.healed, with: from, label: Link restored}
-  - {event: network.healed, label: Network healed}
-  - {event: network.partitioned, label: Partition, headline: ["The network is partitioned: {groups}.", "The network splits: {groups}.", The network is partitioned.]}
-  - {event: network.dropped, label: Message dropped, headline: "A message from {from} to {to} is dropped."}
-  - {event: network.duplicated, label: Message duplicated, headline: A message is duplicated.}
-  - {event: network.delayed, label: Message delayed, headline: "A message is delayed by {delay}."}
-  - {event: dial.turned, with: owner, label: ["{dial}: {value}", "{dial}", Setting changed], headline: ["“{dial}” is now {value} for {owner}.", "A setting of {owner} changes."]}
-  - {event: dial.turned, with: from, label: Link changed, headline: "The link between {from} and {to} changes."}
-  - {event: dial.turned, with: server, label: Setting changed, headline: ["{dial} is now {value} for {server}.", "A setting of {server} changes."]}
-  - {event: dial.turned, label: ["{dial}: {value}", "{dial}", Setting changed], headline: ["The “{dial}” setting is now {value}.", "{dial}: {value}.", "The “{dial}” setting changes."]}
+  - event: network.healed
+    label: Network healed
+    cases:
+      - {with: from, label: Link restored}
+  - event: network.partitioned
+    label: Partition
+    title: ["The network is partitioned: {groups}.", "The network splits: {groups}.", The network is partitioned.]
+  - {event: network.dropped, label: Message dropped, title: "A message from {from} to {to} is dropped."}
+  - {event: network.duplicated, label: Message duplicated, title: A message is duplicated.}
+  - {event: network.delayed, label: Message delayed, title: "A message is delayed by {delay}."}
+  - event: dial.turned
+    label: ["{dial}: {value}", "{dial}", Setting changed]
+    title: ["The “{dial}” setting is now {value}.", "{dial}: {value}.", "The “{dial}” setting changes."]
+    cases:
+      - {with: owner, label: ["{dial}: {value}", "{dial}", Setting changed], title: ["“{dial}” is now {value} for {owner}.", "A setting of {owner} changes."]}
+      - {with: from, label: Link changed, title: "The link between {from} and {to} changes."}
+      - {with: server, label: Setting changed, title: ["{dial} is now {value} for {server}.", "A setting of {server} changes."]}
   - {event: flaw.switched, label: Rule changed}

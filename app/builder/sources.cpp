@@ -10,7 +10,7 @@
 #include "kernel/characters.h"
 #include "kernel/hash.h"
 #include "lesson/ids.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 namespace lockstep::builder {
 namespace {
@@ -73,7 +73,7 @@ bool couldRevealAnswer(const lesson::View& view) {
 
 void addLessonEmphasis(Document& document, const lesson::View& view) {
     figures::View shown;
-    slides::applyLessonView(shown, view, document.run->topic().info());
+    session::applyLessonView(shown, view, document.run->topic().info());
     document.frames.front().highlights = shown.highlights;
     document.frames.front().callouts = shown.callouts;
     document.findings = view.findings;

@@ -10,8 +10,8 @@
 #include "builder/replay.h"
 #include "kernel/causes.h"
 #include "kernel/step_trace.h"
+#include "session/playback/cue_table.h"
 #include "session/playback/milestone_text.h"
-#include "session/playback/story.h"
 
 namespace lockstep::builder {
 namespace {
@@ -145,18 +145,21 @@ std::string headlineAt(const Timeline& run, Step step) {
 // the last milestone that no earlier frame has shown. Empty if there is neither.
 std::string meaningOfRoutineStep(const Document& document, const Frame& frame) {
     const Timeline& run = *document.run;
-    session::Story story(run);
-    if (const auto situation = story.at(run.step())) return situation->headline(run.world());
+    session::CueTable cues(run);
+    if (const auto situation = cues.situationAt(run.step()))
+        return situation->headline(run.world());
     const Event* event = lockstep::mainEvent(run.events());
     if (!event || event->kind->weight != lockstep::Weight::small) return {};
     Step shown = 0;
     for (const Frame& other : document.frames)
         if (other.at.step < frame.at.step) shown = std::max(shown, other.at.step);
     Step latest = 0;
-    for (const lockstep::Mark& mark : story.marks())
-        if (mark.step > shown && mark.step <= run.step()) latest = mark.step;
+    for (const lockstep::Mark& mark : run.marks())
+        if (mark.step > shown && mark.step <= run.step() &&
+            !session::isRoutine(*mark.kind, cues.content()))
+            latest = mark.step;
     if (latest == 0) return {};
-    const auto situation = story.beginningAt(latest);
+    const auto situation = cues.situationBeginningAt(latest);
     return situation && !situation->showsFacts() && situation->holds(run.world())
                ? situation->headline(run.world())
                : headlineAt(run, latest);
@@ -231,7 +234,7 @@ std::string defaultCaption(const Document& document, const Frame& frame,
     }
     // A situation only replaces a caption. A new one would take space from a saved figure's panels.
     const auto situationOr = [&](std::string caption) {
-        const auto situation = session::Story(run).beginningAt(run.step());
+        const auto situation = session::CueTable(run).situationBeginningAt(run.step());
         return situation && run.currentBreaks().empty() ? situation->headline(run.world())
                                                         : std::move(caption);
     };

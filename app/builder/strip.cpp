@@ -8,7 +8,7 @@
 #include "drawing/motion.h"
 #include "drawing/spoilers.h"
 #include "figures/picture.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 namespace lockstep::builder {
 namespace {
@@ -100,7 +100,7 @@ std::vector<StripFrame> stripFrames(const std::vector<slides::Slide>& slides,
         frame.view.tables = tables;
         frame.view.state.needs = figures::needsOf(figures::ShownIn::frame);
         frame.view.shownFacts = frame.topic->stateFacts;
-        slides::applyLessonView(frame.view, slide.view, info);
+        session::applyLessonView(frame.view, slide.view, info);
         for (const StripFrame& earlier : frames) {
             if (earlier.slide->run == slide.run && leadsTo(*slide.run, earlier.slide->at, slide.at))
                 frame.view.state.previousFrame = earlier.slide->at.step;

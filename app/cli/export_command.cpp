@@ -32,7 +32,7 @@
 #include "lesson/reader.h"
 #include "publish/summary_pdf.h"
 #include "script/text.h"
-#include "session/playback/story.h"
+#include "session/playback/cue_table.h"
 #include "slides/diagram_check.h"
 
 namespace lockstep::cli {
@@ -171,9 +171,10 @@ std::optional<SceneList> openOneSlide(const NamedMoment& moment, const Catalog& 
     if (!timeline) return std::nullopt;
     // A picture of a step that was asked for tells that step. A lesson has no situations.
     const bool namesStep = moment.at && timeline->time() == timeline->timeAt(timeline->step());
-    const auto story =
-        namesStep || isLesson(moment.file) ? nullptr : std::make_shared<session::Story>(*timeline);
-    return SceneList{{}, {slides::slideOf(timeline, viewOfPage(moment.file, moment.page), story)}};
+    const auto cues = namesStep || isLesson(moment.file)
+                          ? nullptr
+                          : std::make_shared<session::CueTable>(*timeline);
+    return SceneList{{}, {slides::slideOf(timeline, viewOfPage(moment.file, moment.page), cues)}};
 }
 
 // A lesson's page that never shows its diagram exports as text. Returns false after an error.

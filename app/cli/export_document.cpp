@@ -16,7 +16,7 @@
 #include "cli/headless.h"
 #include "publish/save_document.h"
 #include "script/text.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 namespace lockstep::cli {
 namespace {
@@ -171,7 +171,7 @@ int exportAsDocument(const Arguments& arguments, const publish::Order& order,
         if (firstStep > slide.at.step)
             return refuseDocument("--from is after one of the frames; choose an earlier point");
         figures::View view;
-        slides::applyLessonView(view, slide.view, slide.run->topic().info());
+        session::applyLessonView(view, slide.view, slide.run->topic().info());
         document.frames.emplace_back(frameOfSlide(slide, view)).firstStep = firstStep;
         document.panels = view.panels;
         document.findings = view.findings;

@@ -28,7 +28,8 @@ target_compile_options(lockstep_figures_spacing PRIVATE ${optimized})
 target_link_libraries(lockstep_figures_spacing PUBLIC lockstep_drawing lockstep_kernel)
 
 # What the controllers draw on top of a figure.
-add_library(lockstep_figures_overlays STATIC drag_marks.cpp free_spot.cpp problem_card.cpp)
+add_library(lockstep_figures_overlays STATIC cue_card.cpp drag_marks.cpp free_spot.cpp coverage.cpp
+  problem_card.cpp)
 target_link_libraries(lockstep_figures_overlays PUBLIC lockstep_figures_catalog)
 
 add_library(lockstep_figures_plots STATIC plot_figure.cpp plot_layout.cpp)

@@ -10,7 +10,6 @@
 #include "figures/picture.h"
 #include "lesson/link.h"
 #include "session/diagram/reflow.h"
-#include "session/playback/caption_lines.h"
 #include "slides/unseen_way.h"
 #include "slides/way.h"
 
@@ -72,39 +71,21 @@ std::vector<exporting::WebLink> webLinksOf(const Slide& slide) {
 
 session::Pace paceOf(const Plan& plan, const Slide& slide, const figures::FigureCatalog& figures) {
     const auto* topic = slide.run ? figures.find(slide.run->topic().info().id) : nullptr;
-    session::Pace pace;
-    if (plan.speed) {
-        pace = {session::Pace::Kind::steady, *plan.speed, topic ? topic->timeStep : nullptr};
-    } else if (topic) {
-        pace = {
-            .speed = topic->pace, .timeStep = topic->timeStep, .followsClock = topic->followsClock};
-    }
-    pace.story = slide.story;
-    return pace;
-}
-
-// In a video, a routine step keeps the headline of the last milestone.
-Slide withHeadline(Slide slide, const session::Pace& pace) {
-    lesson::moveTo(*slide.run, slide.at);
-    session::CaptionLines lines;
-    lines.show(session::Pacer(*slide.run, pace).untimedAt(slide.at.step), *slide.run);
-    if (lines.headline() == lines.detail() && !lines.tellsSituation(*slide.run, {})) return slide;
-    const session::Narration caption = lines.narrate(*slide.run, slide.view, Citations::omit, true);
-    slide = slideOnTheWay(slide, caption.what, caption.why);
-    slide.title = caption.what;
-    return slide;
+    if (!topic) return {};
+    return {plan.speed ? session::Pace::Kind::steady : session::Pace::Kind::guided,
+            plan.speed.value_or(topic->pace), topic->timeStep};
 }
 
 bool addWay(const Deck::Sink& add, const Slide& from, const Slide& to, const session::Pace& pace,
-            Renderer& renderer, Format format) {
+            Renderer& renderer, Format format, bool followsClock) {
     // Web slides show a question at once, as the projector does. A video tells the whole story.
     if (format == Format::html && to.view.isAsking) return true;
     session::Reflow reflow;
     drawing::Figure shown;
     // A web page stores every sample, so it gets fewer than a video.
     for (const slides::Passage& passage :
-         wayBetween(from, to, pace, format == Format::html ? 20 : 30)) {
-        const Slide slide = slideOf(passage, from, to);
+         wayBetween(from, to, pace, format == Format::html ? 20 : 30, followsClock)) {
+        const Slide slide = slideOf(passage, to);
         drawing::Figure figure = renderer.draw(slide).front();
         if (pace.timeStep) {
             reflow.apply(figure, shown, passage.animation);
@@ -233,23 +214,21 @@ bool Deck::drawSlide(const Sink& add, bool hasMotion) {
     const bool moves = hasMotion && next_ + 1 < slides_.size();
     while (arranged_ <= next_ + (moves ? 1 : 0))
         arranged_ = renderer_.arrangeGroup(slides_, arranged_, plan_.title);
-    Slide slide = slides_[next_];
+    const Slide& slide = slides_[next_];
     const session::Pace pace = paceOf(plan_, slides_[next_ + (moves ? 1 : 0)], figures_);
-    if (slide.isNarration && isVideo(plan_.format) && next_ + 1 == slides_.size())
-        slide = withHeadline(std::move(slide), pace);
-    const bool isSpotlit = hasMotion && slide.isNarration && !plan_.speed && slide.at.step > 0 &&
-                           slide.at.time == slide.run->timeAt(slide.at.step);
     // The subtitle of a title slide is on the slide.
     const double reading =
         waitsForReaders() && slide.isCover() ? secondsToRead(plainText(slide.blocks)) : 0;
-    for (const drawing::Figure& page : renderer_.draw(isSpotlit ? withSpotlight(slide) : slide)) {
+    for (const drawing::Figure& page : renderer_.draw(slide)) {
         if (!add({page, slide.title, plan_.hasNotes() ? slide.notes : "", true, page.time,
                   std::max(0.0, reading - defaultHoldSeconds), webLinksOf(slide)}))
             return false;
     }
     const bool plays = moves && slide.run == slides_[next_ + 1].run &&
                        !playsUnseen(slide.at, slides_[next_ + 1], renderer_, figures_);
-    if (plays && !addWay(add, slide, slides_[next_ + 1], pace, renderer_, plan_.format))
+    const auto* topic = plays ? figures_.find(slide.run->topic().info().id) : nullptr;
+    if (plays && !addWay(add, slide, slides_[next_ + 1], pace, renderer_, plan_.format,
+                         topic && topic->followsClock))
         return false;
     ++next_;
     return true;

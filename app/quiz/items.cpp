@@ -27,7 +27,7 @@
 #include "quiz/alt_text.h"
 #include "quiz/html.h"
 #include "script/compare.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 namespace lockstep::quiz {
 namespace {
@@ -118,7 +118,7 @@ drawing::Figure diagramOf(const Timeline& run, const lesson::View& wanted,
     const drawing::Size pixels = figures::lessonDiagramPixels;
     figures::View view{{pixels.width / figures::screenScale, pixels.height / figures::screenScale},
                        false};
-    slides::applyLessonView(view, wanted, run.topic().info());
+    session::applyLessonView(view, wanted, run.topic().info());
     if (wanted.work) {
         // A page is narrower and taller than the window.
         constexpr drawing::Size topicSpace{620, 340};

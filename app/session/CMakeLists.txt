@@ -28,18 +28,17 @@ add_library(lockstep_session STATIC
     library/progress_archive.cpp
     library/shelf.cpp library/shelf_text.cpp
     playback/animation_clock.cpp
-    playback/beat_timing.cpp
-    playback/caption_lines.cpp
+    playback/cue.cpp playback/cue_scheduler.cpp playback/cue_table.cpp playback/cue_words.cpp
+    playback/event_entries.cpp
     playback/failure_causes.cpp
     playback/milestone_text.cpp
+    playback/motion.cpp
     playback/narration.cpp
-    playback/pacing.cpp
-    playback/playback.cpp playback/playback_instant.cpp
+    playback/playback.cpp playback/playback_cursor.cpp
     playback/resting_instant.cpp
-    playback/sentence_truth.cpp playback/situation.cpp playback/story.cpp
-    playback/timeline_layout.cpp playback/reached_milestones.cpp
-    playback/timeline_model.cpp
-    presentation/live_headline.cpp
+    playback/situation.cpp playback/situation_finder.cpp
+    playback/speed_setting.cpp
+    playback/timeline_layout.cpp playback/timeline_model.cpp
     presentation/presentation.cpp
     presentation/presentation_actions.cpp
     presentation/presentation_controller.cpp
@@ -48,7 +47,7 @@ add_library(lockstep_session STATIC
     run/autosave.cpp
     run/fact_table.cpp
     run/mend.cpp
-    run/run.cpp run/run_milestones.cpp
+    run/run.cpp
     run/run_editor.cpp
     run/starting_state.cpp
     run/timed_replay.cpp
@@ -69,7 +68,8 @@ add_library(lockstep_session STATIC
     sandbox/user_invariants.cpp sandbox/violation_search.cpp
     set_up/reach_search.cpp set_up/saved_set_ups.cpp
     set_up/set_up_controller.cpp
-    start/tour_controller.cpp
+    stage/lesson_view.cpp stage/panel_choice.cpp stage/presenter.cpp stage/presenter_callout.cpp
+    stage/second_lane.cpp stage/stage_bar.cpp
     task/goal_checklist.cpp
     task/goal_controls.cpp task/goal_decisions.cpp
     task/sheet_input.cpp task/sheet_text.cpp

@@ -5,7 +5,6 @@ add_library(lockstep_slides STATIC
     figure_slide.cpp
     html.cpp
     image_header.cpp
-    lesson_view.cpp
     live_deck.cpp
     live_diagram.cpp
     live_page.cpp

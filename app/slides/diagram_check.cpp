@@ -15,7 +15,7 @@
 #include "lesson/run.h"
 #include "lesson/stops.h"
 #include "script/text.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 #include "slides/renderer.h"
 
 namespace lockstep::slides {
@@ -194,7 +194,7 @@ private:
         figures::View view{
             {pixels.width / figures::screenScale, pixels.height / figures::screenScale}, false};
         view.state.reserved = reserved_;
-        applyLessonView(view, wanted, run_->topic().info());
+        session::applyLessonView(view, wanted, run_->topic().info());
         const drawing::Figure figure =
             scaled(buildFigure(*topic_, run_->moment(), view), figures::screenScale);
         checkNames(wanted, view);
@@ -214,7 +214,7 @@ private:
             for (const Reference& fact : *facts) {
                 if (fact.name == "flaws") continue;  // concerns the narration, not the diagram
                 faults_.require(
-                    !factNames(fact.name, run_->topic().info()).empty(), fact.place,
+                    !session::factNames(fact.name, run_->topic().info()).empty(), fact.place,
                     fmt::format("unknown fact {}; run 'lockstep topics {}' to list the facts",
                                 script::shown(fact.name), topic_->topic));
             }

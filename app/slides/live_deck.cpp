@@ -126,10 +126,10 @@ Slide LiveDeck::currentSlide() {
 }
 
 void LiveDeck::layOutLiveRun(drawing::Size size) {
-    const session::LiveHeadline& headline = player_.headline();
-    slide_ = titleSlide(headline.shown().text, {});
+    const session::Cue* cue = simulation_.playback.cue();
+    slide_ = titleSlide(cue ? cue->plainSentence() : "", {});
     slide_.layout = lesson::SlideLayout::wide;
-    pages_ = {livePage(size, headline.shown(), headline.opacity())};
+    pages_ = {{.size = size, .title = slide_.title}};
     Placement wanted = livePlacement(size, options_.needsColumn);
     wanted.labelPoints *= options_.zoom;
     // A "what if" opens with the settings beside it, which must not crowd out any panel.
@@ -361,8 +361,8 @@ bool LiveDeck::runCommand(std::string_view id) {
         {"startOver", [&] { player_.startOver(); }},
         {"next", [&] { player_.nextMilestone(); }},
         {"previous", [&] { run.previousMilestone(); }},
-        {"faster", [&] { simulation_.playback.faster(); }},
-        {"slower", [&] { simulation_.playback.slower(); }},
+        {"faster", [&] { simulation_.playback.speed.faster(); }},
+        {"slower", [&] { simulation_.playback.speed.slower(); }},
         {"black", [&] { player_.setBlack(!player_.view().isBlack); }},
         {"undo", [&] { simulation_.diagram.undo(); }},
         {"redo", [&] {

@@ -41,7 +41,7 @@ public:
     const Slide& slide() const { return slide_; }
     bool hasDiagram() const { return slide_.hasDiagram(); }
     const Placement& placement() const { return placement_; }
-    // Without a stop, and in a "what if", the run fills the page above a headline.
+    // Without a stop, and in a "what if", the stage fills the page.
     bool isLive() const { return player_.isLive() && simulation_.run.hasTimeline(); }
     // Draws a live run in place of the topic's own figures. Otherwise null.
     const std::shared_ptr<const figures::TopicFigures>& liveFigures() const { return liveFigures_; }

@@ -13,7 +13,7 @@
 #include "session/playback/milestone_text.h"
 #include "session/playback/narration.h"
 #include "session/playback/resting_instant.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 namespace lockstep::slides {
 
@@ -40,7 +40,7 @@ figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
     view.tables = layout_.tables;
     view.isSlide = layout_.isSlide;
     if (layout_.isSlide || layout_.keepsTextSize) view.minScale = figures::slideMinScale;
-    applyLessonView(view, slide.view, slide.run->topic().info());
+    session::applyLessonView(view, slide.view, slide.run->topic().info());
     view.state = slide.state;
     const auto reserved = reserved_.find(slide.run.get());
     if (view.state.reserved.empty() && reserved != reserved_.end())

@@ -12,8 +12,8 @@
 #include "lesson/images.h"
 #include "lesson/math_spans.h"
 #include "lesson/results.h"
+#include "session/playback/cue_table.h"
 #include "session/playback/narration.h"
-#include "session/playback/story.h"
 #include "session/presentation/presentation_controller.h"
 #include "slides/sheet_options.h"
 
@@ -78,12 +78,13 @@ lesson::Node bulletsOf(const std::vector<lesson::Node>& paragraphs) {
 }
 
 // The situation in force, unless the step is an action or a milestone that does not begin it.
-session::SituationPointer situationToTell(const Timeline& run, session::Story& story) {
-    session::SituationPointer situation = story.at(run.step());
+session::SituationPointer situationToTell(const Timeline& run, session::CueTable& cues) {
+    session::SituationPointer situation = cues.situationAt(run.step());
+    if (!run.currentBreaks().empty()) return nullptr;
     if (!situation || situation->step == run.step()) return situation;
     const auto isNews = [&](const Event& event) {
-        return event.sentence.flaw ||
-               (event.kind->weight == Weight::milestone && !story.isRoutine(*event.kind));
+        return event.sentence.flaw || (event.kind->weight == Weight::milestone &&
+                                       !session::isRoutine(*event.kind, cues.content()));
     };
     if (std::ranges::any_of(run.events(), isNews)) return nullptr;
     return StepTrace(run, run.step()).at(run.step()).isByClock ? situation : nullptr;
@@ -113,18 +114,23 @@ Slide slideOf(const Stop& stop) {
 }
 
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
-              std::shared_ptr<session::Story> story) {
-    const session::Narration narration =
-        session::withSituation(session::narrate(*run, Citations::omit),
-                               story ? situationToTell(*run, *story) : nullptr, run->world());
+              std::shared_ptr<session::CueTable> cues) {
+    session::Narration narration = session::narrate(*run, Citations::omit);
     Slide slide;
-    slide.story = std::move(story);
+    if (const session::SituationPointer situation = cues ? situationToTell(*run, *cues) : nullptr)
+        slide.caption = situation->headline(run->world());
+    if (!slide.caption.empty()) {
+        const session::SituationPointer told = cues->situationAt(run->step());
+        narration.what = slide.caption;
+        narration.why = told->fill(told->spec->reasons, run->world());
+    }
+    slide.cues = std::move(cues);
     slide.run = run;
     slide.at = lesson::positionOf(*run);
     slide.view = view;
-    const bool isHidden = session::isHidden(narration.event, view);
-    slide.title = isHidden ? session::hiddenEventText : narration.what;
-    if (narration.situation) slide.caption = slide.title;
+    const bool isHidden =
+        narration.event && narration.event->sentence.flaw && session::hidesFlaws(view);
+    slide.title = isHidden ? "Watch this step closely." : narration.what;
     addPlain(slide.blocks, Block::Kind::lead, slide.title);
     // At the start, the narration only explains the window's controls.
     if (!view.isAsking && !isHidden && run->step() > 0) {
@@ -232,11 +238,12 @@ std::vector<Step> stepsOf(Timeline& run, Each each, const lesson::RunPosition& f
     lesson::moveTo(run, to);
     std::vector<Step> steps{from.step};
     if (each == Each::milestone) {
-        session::Story story(run);
+        session::CueTable cues(run);
         // A routine event would only interrupt the situation that is being told.
         const auto interrupts = [&](const Mark& mark) {
-            return story.isRoutine(*mark.kind) && story.at(mark.step) &&
-                   story.milestonesIn(mark.step, mark.step).empty();
+            if (!session::isRoutine(*mark.kind, cues.content())) return false;
+            const session::SituationPointer situation = cues.situationAt(mark.step);
+            return situation && (situation->step != mark.step || situation->isRepeated);
         };
         for (const Mark& mark : run.marks())
             if (mark.step > steps.back() && mark.step < to.step && !interrupts(mark))
@@ -252,7 +259,7 @@ std::vector<Step> stepsOf(Timeline& run, Each each, const lesson::RunPosition& f
 std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vector<Step>& steps,
                             const lesson::RunPosition& to) {
     std::vector<Slide> slides;
-    const auto story = std::make_shared<session::Story>(*run);
+    const auto cues = std::make_shared<session::CueTable>(*run);
     for (const Step step : steps) {
         const bool isLast = step == to.step;
         // Seeking replays from a checkpoint, which is slow when the slides are close together.
@@ -265,9 +272,9 @@ std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vec
         // Slides of consecutive steps tell each step, not the situation that lasts through them.
         const bool isStepping = std::ranges::binary_search(steps, step + 1) ||
                                 (!slides.empty() && slides.back().at.step + 1 == step);
-        const bool tellsEvent = isStepping && !story->beginningAt(step);
-        slides.push_back(slideOf(run, {}, tellsEvent ? nullptr : story));
-        slides.back().story = story;
+        const bool tellsEvent = isStepping && !cues->situationBeginningAt(step);
+        slides.push_back(slideOf(run, {}, tellsEvent ? nullptr : cues));
+        slides.back().cues = cues;
     }
     return slides;
 }

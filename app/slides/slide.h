@@ -11,12 +11,9 @@
 #include "slides/placement.h"
 
 namespace lockstep::session {
+class CueTable;
 struct Votes;
-}
-
-namespace lockstep::session {
-class Story;
-}
+}  // namespace lockstep::session
 
 namespace lockstep::slides {
 
@@ -48,7 +45,7 @@ struct Slide {
     std::string caption;  // for a diagram without the blocks; if empty, the step's narration
     std::string notes;    // for the speaker, one paragraph per line
 
-    std::shared_ptr<session::Story> story = {};  // of a run that no lesson describes
+    std::shared_ptr<session::CueTable> cues = {};  // of a run that no lesson describes
     bool isNarration = false;  // its text is what its step did, not a lesson's or a note's
     // Renderer::arrange() sets these.
     std::optional<Placement> placement = {};
@@ -66,7 +63,7 @@ struct Slide {
 Slide slideOf(const lesson::Stop& stop);
 // The run's current step with its narration.
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view = {},
-              std::shared_ptr<session::Story> story = {});
+              std::shared_ptr<session::CueTable> cues = {});
 std::vector<Slide> slidesOf(const std::vector<lesson::Stop>& stops);
 // The picture on the way to `next`, under a caption of one or two lines.
 Slide slideOnTheWay(const Slide& next, const std::string& headline, const std::string& detail);

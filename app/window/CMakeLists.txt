@@ -3,7 +3,7 @@
 add_library(lockstep_window STATIC
     columns.cpp commands.cpp main_window_learning.cpp course_actions.cpp diagram_input.cpp
     focus_keys.cpp look.cpp main_window.cpp reach_thread.cpp run.cpp settings.cpp stage_view.cpp
-    folder_lock.cpp background_writer.cpp live_lesson.cpp panel_choice.cpp session.cpp side_by_side.cpp
+    folder_lock.cpp background_writer.cpp live_lesson.cpp session.cpp side_by_side.cpp
     stage_menu.cpp start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
     dialogs/export_dialog.cpp dialogs/help_pages.cpp
     dialogs/picture_data.cpp

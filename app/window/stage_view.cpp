@@ -9,7 +9,7 @@
 #include "drawing/transform.h"
 #include "figures/picture.h"
 #include "figures/view.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 #include "window/forms/form_view.h"
 #include "window/stage_menu.h"
 #include "window/widgets/picture_menu.h"
@@ -225,11 +225,12 @@ figures::View StageView::viewFor(drawing::Size size, bool caption) const {
     if (presentationRoom_ || (isProjected && !session_.lesson().isOnPage()))
         view.minScale = figures::slideMinScale;
     if (editorView_ && !editorView_->panels.empty()) view.minScale = 0;
-    slides::applyLessonView(view, editorView_.value_or(session_.lesson().view()), session_.topic());
+    session::applyLessonView(view, editorView_.value_or(session_.lesson().view()),
+                             session_.topic());
     if (view.panels.empty() && !editorView_ && !session_.isSettingUp())
         view.panels = session_.sandbox().panels();
     if (view.panels.empty())
-        view.minScale = std::max(view.minScale, slides::lessonMinScale / look_.textSize());
+        view.minScale = std::max(view.minScale, session::lessonMinScale / look_.textSize());
     return view;
 }
 

@@ -12,11 +12,11 @@
 
 #include "figures/catalog.h"
 #include "publish/screen_view.h"
+#include "session/stage/panel_choice.h"
 #include "slides/slide.h"
 #include "stage/stage.h"
 #include "window/diagram_input.h"
 #include "window/look.h"
-#include "window/panel_choice.h"
 #include "window/session.h"
 
 class QMenu;

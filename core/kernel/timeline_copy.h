@@ -9,5 +9,7 @@ namespace lockstep {
 // Plays the first `count` steps of the current branch on a timeline that has
 // just started. Returns false at the first step that `copy` refuses.
 bool copySteps(const Timeline& run, Step count, Timeline& copy);
+// The same for any branch.
+bool copyBranch(const Timeline& run, int branch, Step count, Timeline& copy);
 
 }  // namespace lockstep

@@ -2,6 +2,7 @@
 #include "lesson/sandbox.h"
 
 #include <algorithm>
+#include <list>
 #include <map>
 #include <set>
 
@@ -83,16 +84,8 @@ Sandbox::Rule readRule(Fields& fields, Faults& faults) {
                              line.textIfAny("without")};
                      }),
             fields.code("when", false),
-            fields.textIfAny("reason")};
-}
-
-Sandbox::Milestone readMilestone(Fields& fields) {
-    return {requiredReference(fields, "event"),
-            fields.textIfAny("with"),
-            fields.yesNo("flawed"),
-            readReferences(fields, "label"),
-            readReferences(fields, "headline"),
-            {fields.textIfAny("overlaps"), fields.placeOf("overlaps")}};
+            fields.textIfAny("reason"),
+            {fields.textIfAny("lesson"), fields.placeOf("lesson")}};
 }
 
 Reference optionalReference(Fields& fields, std::string_view name) {
@@ -134,24 +127,15 @@ void readScreen(Sandbox::Example& scenario, Fields& fields, Faults& faults) {
         [&](Fields& one) { return readButton(one, faults); });
     scenario.settings = readReferences(fields, "settings");
     scenario.panels = readReferences(fields, "panels");
-    scenario.laterPanels = readReferences(fields, "later-panels");
     scenario.rules = readReferences(fields, "rules");
-    scenario.opensWhen = fields.code("opens", false);
-    scenario.moments = readNamesOrMaps<Sandbox::KeyMoment>(
-        fields, "moments", "a key moment", faults, [](Fields& one) {
-            return Sandbox::KeyMoment{requiredReference(one, "at"),
-                                      one.textIfAny("label")};
-        });
-    scenario.result = fields.textIfAny("result");
-    scenario.suggestion = fields.textIfAny("try");
 }
 
-Sandbox::Situation readSituation(Fields& one) {
+Sandbox::Situation readSituationFields(Fields& one, Reference id) {
     constexpr int maxTimes = 1000;
     const auto tone =
         one.has("tone") ? one.oneOf("tone", {"neutral", "trouble", "recovery"})
                         : std::nullopt;
-    return {requiredReference(one, "id"),
+    return {std::move(id),
             readReferences(one, "after"),
             one.textIfAny("per"),
             optionalReference(one, "if"),
@@ -162,8 +146,22 @@ Sandbox::Situation readSituation(Fields& one) {
             readReferences(one, "follows"),
             static_cast<Sandbox::Situation::Tone>(tone.value_or(0)),
             readReferences(one, "label"),
-            readReferences(one, "headline"),
-            readReferences(one, "why")};
+            readReferences(one, "say"),
+            readReferences(one, "why"),
+            readReferences(one, "at")};
+}
+
+Sandbox::Situation readSituation(Fields& one) {
+    return readSituationFields(one, requiredReference(one, "id"));
+}
+
+Sandbox::Answer readAnswer(Fields& one) {
+    constexpr int maxMilliseconds = 600'000;
+    const int wait =
+        one.has("wait-ms") ? one.number("wait-ms", 1, maxMilliseconds) : 0;
+    return {readSituationFields(one, {"answer", one.placeOf("say")}),
+            std::chrono::milliseconds(wait), optionalReference(one, "until"),
+            readReferences(one, "otherwise"), optionalReference(one, "watch")};
 }
 
 std::vector<Sandbox::Example> readScenarios(Fields& file, Faults& faults) {
@@ -190,42 +188,52 @@ std::vector<Sandbox::Example> readScenarios(Fields& file, Faults& faults) {
     });
 }
 
-Sandbox::Truth readTruth(Fields& fields) {
-    const std::string lasting = fields.textIfAny("while");
-    const std::string momentary = fields.textIfAny("if");
-    return {readReferences(fields, "events"),
-            fields.textIfAny("with"),
-            lasting.empty() ? Reference{momentary, fields.placeOf("if")}
-                            : Reference{lasting, fields.placeOf("while")},
-            !lasting.empty(),
-            fields.yesNo("sends"),
+Sandbox::Wording readWording(Fields& fields) {
+    return {fields.textIfAny("with"),
+            fields.yesNo("flawed"),
+            readReferences(fields, "label"),
+            readReferences(fields, "title"),
+            optionalReference(fields, "overlaps"),
             readReferences(fields, "say"),
-            readReferences(fields, "afterward")};
+            readReferences(fields, "why"),
+            readReferences(fields, "at"),
+            optionalReference(fields, "if"),
+            fields.yesNo("sends")};
 }
 
-// One entry can have several effects. Adds the events that it names to `named`.
-std::vector<CauseRule> readCauseRules(Fields& fields,
-                                      std::vector<Reference>& named) {
+CauseRule readCauseRule(Fields& fields, Sandbox::EventEntry& entry) {
     const auto readIds = [&](const char* key) {
         std::vector<std::string> ids;
         for (const Reference& event : readReferences(fields, key)) {
-            named.push_back(event);
+            entry.causeEvents.push_back(event);
             ids.push_back(event.name);
         }
         return ids;
     };
-    CauseRule rule{{},
-                   fields.textIfAny("with"),
-                   readIds("after"),
-                   fields.textIfAny("count"),
-                   readIds("since"),
-                   readIds("unless")};
-    std::vector<CauseRule> rules;
-    for (const std::string& effect : readIds("events")) {
-        rule.event = effect;
-        rules.push_back(rule);
+    return {entry.event.name, fields.textIfAny("with"),
+            readIds("after"), fields.textIfAny("count"),
+            readIds("since"), readIds("unless")};
+}
+
+Sandbox::EventEntry readEventEntry(Fields& fields, Faults& faults) {
+    Sandbox::EventEntry entry;
+    entry.event = requiredReference(fields, "event");
+    if (fields.has("tell")) {
+        entry.telling = static_cast<Sandbox::EventEntry::Telling>(
+            fields.oneOf("tell", {"usual", "always", "never"}).value_or(0));
     }
-    return rules;
+    entry.wordings = readEach(fields, "cases", "a case", faults, readWording);
+    entry.wordings.push_back(readWording(fields));
+    entry.causes =
+        readEach(fields, "causes", "a cause", faults,
+                 [&](Fields& one) { return readCauseRule(one, entry); });
+    return entry;
+}
+
+// The latest is last.
+std::list<Sandbox>& sandboxVersions(const std::string& topic) {
+    thread_local std::map<std::string, std::list<Sandbox>> versions;
+    return versions[topic];
 }
 
 Sandbox readSandboxFile(std::string_view text, Faults& faults) {
@@ -246,20 +254,14 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
         })};
     sandbox.holdsBackMessages = file.yesNo("hold-back");
     sandbox.membersFact = file.textIfAny("members");
-    sandbox.milestones =
-        readEach(file, "milestones", "a milestone", faults, readMilestone);
     sandbox.lookAhead = file.code("look-ahead", false);
-    sandbox.sentences =
-        readEach(file, "sentences", "a sentence", faults, readTruth);
-    const auto readCauses = [&](Fields& one) {
-        return readCauseRules(one, sandbox.causeEvents);
-    };
-    for (const auto& rules :
-         readEach(file, "causes", "a cause", faults, readCauses))
-        sandbox.causes.insert(sandbox.causes.end(), rules.begin(), rules.end());
+    sandbox.events =
+        readEach(file, "events", "an event", faults,
+                 [&](Fields& one) { return readEventEntry(one, faults); });
     sandbox.situations =
         readEach(file, "situations", "a situation", faults, readSituation);
-    sandbox.routineEvents = readReferences(file, "routine");
+    sandbox.answers =
+        readEach(file, "answers", "an answer", faults, readAnswer);
     sandbox.failureEvent = optionalReference(file, "failure");
     if (std::string label = file.textIfAny("servers-label"); !label.empty())
         sandbox.serversLabel = std::move(label);
@@ -290,22 +292,25 @@ Sandbox readSandbox(std::string_view text, Faults& faults) {
         if (!sandbox.find(control.setting.name))
             sandbox.settings.push_back(std::move(control));
     }
-    for (Sandbox::Milestone& milestone : shared.milestones) {
-        milestone.event.place = {};
-        sandbox.milestones.push_back(std::move(milestone));
+    for (Sandbox::EventEntry& entry : shared.events) {
+        entry.event.place = {};
+        sandbox.events.push_back(std::move(entry));
     }
     return sandbox;
 }
 
 const Sandbox& builtInSandbox(const std::string& topic) {
-    thread_local std::map<std::string, Sandbox> parsed;
-    const auto [entry, isNew] = parsed.try_emplace(topic);
-    if (isNew) {
+    std::list<Sandbox>& versions = sandboxVersions(topic);
+    if (versions.empty()) {
         Faults ignored;  // the tests check the built-in files
-        entry->second = readSandbox(
-            embeddedText("lessons/" + topic + "/sandbox.yaml"), ignored);
+        versions.push_back(readSandbox(
+            embeddedText("lessons/" + topic + "/sandbox.yaml"), ignored));
     }
-    return entry->second;
+    return versions.back();
+}
+
+void replaceBuiltInSandbox(const std::string& topic, Sandbox content) {
+    sandboxVersions(topic).push_back(std::move(content));
 }
 
 }  // namespace lockstep::lesson

@@ -12,7 +12,7 @@
 namespace lockstep::lesson {
 
 // How the sandbox presents a topic, from lessons/TOPIC/sandbox.yaml. The file
-// lessons/sandbox.yaml has the settings and milestones that topics share.
+// lessons/sandbox.yaml has the settings and events that topics share.
 struct Sandbox {
     // While `when` holds, a control stays visible but says why it does nothing.
     struct NoEffect {
@@ -39,10 +39,6 @@ struct Sandbox {
         // In place of a verb: one complete action, such as "crash S1".
         Code line = {};
     };
-    struct KeyMoment {
-        Reference at;            // the next situation or event with this id
-        std::string label = {};  // in place of its own
-    };
     struct Example {
         std::string name;
         std::string description;
@@ -53,13 +49,7 @@ struct Sandbox {
         std::vector<Button> actions = {};
         std::vector<Reference> settings = {};
         std::vector<Reference> panels = {};
-        std::vector<Reference> laterPanels = {};  // shown once the user acts
-        std::vector<Reference> rules = {};        // by title
-        Code opensWhen = {};  // the steps before this holds are its set-up
-        std::vector<KeyMoment> moments = {};
-        // If given, playback stops at the end of the script, and shows these.
-        std::string result = {};
-        std::string suggestion = {};
+        std::vector<Reference> rules = {};  // by title
     };
     // A state that the topic teaches, such as a split vote. Its conditions
     // and templates can name the fields of the event that begins it.
@@ -79,6 +69,15 @@ struct Sandbox {
         std::vector<Reference> labels;
         std::vector<Reference> headlines;
         std::vector<Reference> reasons;
+        std::vector<Reference> subjects = {};  // items in the diagram
+    };
+    // What an action leads to. Its `events` are those of the action. Without a
+    // wait, it is told at once.
+    struct Answer : Situation {
+        Duration wait{};
+        Reference until = {};  // a condition that ends the wait early
+        std::vector<Reference> otherwise = {};  // if that never holds
+        Reference watched = {};  // facts, of which the largest change is told
     };
     // What happens when a setting changes. The first that matches is used.
     struct Change {
@@ -127,31 +126,35 @@ struct Sandbox {
         std::vector<Line> lines;
         Code when = {};  // if given, it is shown only while this holds
         std::string reason = {};
+        Reference lesson = {};  // that teaches it: "raft/election"
     };
-    // Short text for an event. The first entry that matches is used.
-    struct Milestone {
-        Reference event;
+    // One way to tell an event. Each list has alternative templates, which are
+    // filled from the event's fields.
+    struct Wording {
         std::string field;      // if given, the event must have this field
         bool isFlawed = false;  // if true, a flaw must have caused the event
-        // Alternative templates, filled from the event's fields.
-        std::vector<Reference> labels;
-        std::vector<Reference> headlines;
+        std::vector<Reference> labels;  // for the timeline
+        std::vector<Reference> titles;  // for a figure or a slide
         // An earlier event. {overlap} lists the nodes in both quorums.
         Reference overlaps;
+        // These replace the event's own sentence and reason. They can also name
+        // the fields of the step's other events about the same subject.
+        std::vector<Reference> sentences;
+        std::vector<Reference> reasons;
+        std::vector<Reference> subjects;  // items in the diagram
+        Reference condition;  // the sentence is true only while this holds
+        bool sends = false;   // it is about the messages that its step sends
     };
+    // Everything that a topic says about one kind of event.
+    struct EventEntry {
+        // By default, milestones and other decisions get a cue.
+        enum class Telling : std::uint8_t { usual, always, never };
 
-    // When an event's sentence is true. The first entry that matches is used.
-    struct Truth {
-        std::vector<Reference> events;
-        std::string field;    // if given, the event must have this field
-        Reference condition;  // as for a line; it must hold after the step
-        bool lasts = false;   // it stays the headline while that holds
-        bool sends = false;   // it is true once the step's messages have left
-        // Templates for its first sentence. They can also name the fields of
-        // the step's other events about the same subject.
-        std::vector<Reference> wordings = {};
-        // The same, for when the picture has moved on from the step's reasons.
-        std::vector<Reference> laterWordings = {};
+        Reference event;
+        Telling telling = Telling::usual;
+        std::vector<Wording> wordings;  // the first that matches is used
+        std::vector<CauseRule> causes;
+        std::vector<Reference> causeEvents;  // all that those rules name
     };
 
     std::vector<Example> scenarios;  // the topic opens on the first
@@ -163,14 +166,11 @@ struct Sandbox {
     bool holdsBackMessages = false;
     // The fact that lists the servers, where they can leave during a run.
     std::string membersFact = {};
-    std::vector<Milestone> milestones = {};
+    std::vector<EventEntry> events = {};
     // If given, the timeline simulates ahead only while this holds.
     Code lookAhead = {};
-    std::vector<Truth> sentences = {};
-    std::vector<CauseRule> causes = {};
-    std::vector<Reference> causeEvents = {};  // all that those rules name
     std::vector<Situation> situations = {};
-    std::vector<Reference> routineEvents = {};  // too common to be milestones
+    std::vector<Answer> answers = {};  // the first that applies is used
     std::string serversLabel = "Servers";
     // Whether the number of servers is always in view, if a scenario says so.
     std::optional<bool> showsServerCount = {};
@@ -196,5 +196,8 @@ Sandbox readSandbox(std::string_view text, Faults& faults);
 // A topic without a file has only the shared settings. Each file is parsed
 // once.
 const Sandbox& builtInSandbox(const std::string& topic);
+// Makes builtInSandbox() return this from now on, on this thread. References to
+// earlier versions stay valid.
+void replaceBuiltInSandbox(const std::string& topic, Sandbox content);
 
 }  // namespace lockstep::lesson

@@ -2,6 +2,7 @@
 #include "lesson/sandbox_checker.h"
 
 #include <algorithm>
+#include <set>
 
 #include "base/message.h"
 #include "base/text.h"
@@ -97,50 +98,57 @@ void checkSituations(const Sandbox& sandbox, std::vector<std::string> events,
     ids.reserve(sandbox.situations.size());
     for (const Sandbox::Situation& one : sandbox.situations)
         ids.push_back(one.id.name);
-    for (const Sandbox::Situation& one : sandbox.situations) {
-        faults.require(!one.events.empty() && !one.headlines.empty() &&
-                           !one.labels.empty(),
-                       one.id.place,
-                       "a situation needs 'after:', 'label:' and 'headline:'");
+    const auto check = [&](const Sandbox::Situation& one) {
         for (const auto* list : {&one.events, &one.resets})
             for (const Reference& event : *list)
                 requireKnown(event, "event", events, faults);
         for (const Reference& earlier : one.follows)
             requireKnown(earlier, "situation", ids, faults);
-        for (const auto* list : {&one.labels, &one.headlines, &one.reasons})
+        for (const auto* list :
+             {&one.labels, &one.headlines, &one.reasons, &one.subjects})
             checkTemplates(*list, faults);
         checkPattern(one.begins, faults);
         checkPattern(one.lasts, faults);
+    };
+    for (const Sandbox::Situation& one : sandbox.situations) {
+        faults.require(!one.events.empty() && !one.headlines.empty() &&
+                           !one.labels.empty(),
+                       one.id.place,
+                       "a situation needs 'after:', 'label:' and 'say:'");
+        check(one);
     }
-    for (const Reference& event : sandbox.routineEvents)
-        requireKnown(event, "event", events, faults);
-    events.insert(events.begin(), ids.begin(), ids.end());
-    for (const Sandbox::Example& scenario : sandbox.scenarios)
-        for (const Sandbox::KeyMoment& moment : scenario.moments)
-            requireKnown(moment.at, "situation or event", events, faults);
+    for (const Sandbox::Answer& one : sandbox.answers) {
+        faults.require(!one.events.empty() && !one.headlines.empty(),
+                       one.id.place, "an answer needs 'after:' and 'say:'");
+        check(one);
+        checkPattern(one.until, faults);
+        checkTemplates(one.otherwise, faults);
+    }
 }
 
-void checkMilestones(const Sandbox& sandbox, std::vector<std::string> events,
-                     Faults& faults) {
+void checkEvents(const Sandbox& sandbox, std::vector<std::string> events,
+                 Faults& faults) {
     for (const EventKind* kind : network::all)
         events.emplace_back(kind->id);
     checkSituations(sandbox, events, faults);
-    for (const Sandbox::Milestone& entry : sandbox.milestones) {
+    std::set<std::string> listed;
+    for (const Sandbox::EventEntry& entry : sandbox.events) {
         requireKnown(entry.event, "event", events, faults);
-        if (!entry.overlaps.name.empty())
-            requireKnown(entry.overlaps, "event", events, faults);
-        checkTemplates(entry.labels, faults);
-        checkTemplates(entry.headlines, faults);
-    }
-    for (const Sandbox::Truth& entry : sandbox.sentences) {
-        for (const Reference& event : entry.events)
+        const bool isShared = entry.event.place == Place();
+        faults.require(isShared || listed.insert(entry.event.name).second,
+                       entry.event.place,
+                       "this event already has an entry; merge the two");
+        for (const Reference& event : entry.causeEvents)
             requireKnown(event, "event", events, faults);
-        checkTemplates({entry.condition}, faults);
-        checkTemplates(entry.wordings, faults);
-        checkTemplates(entry.laterWordings, faults);
+        for (const Sandbox::Wording& one : entry.wordings) {
+            if (!one.overlaps.name.empty())
+                requireKnown(one.overlaps, "event", events, faults);
+            checkTemplates({one.condition}, faults);
+            for (const auto* list : {&one.labels, &one.titles, &one.sentences,
+                                     &one.reasons, &one.subjects})
+                checkTemplates(*list, faults);
+        }
     }
-    for (const Reference& event : sandbox.causeEvents)
-        requireKnown(event, "event", events, faults);
     if (!sandbox.failureEvent.name.empty())
         requireKnown(sandbox.failureEvent, "event", events, faults);
 }
@@ -151,7 +159,7 @@ void checkRulesAndFlaws(const Sandbox& sandbox, const TopicInfo& topic,
     events.reserve(topic.eventKinds.size());
     for (const EventKind* kind : topic.eventKinds)
         events.emplace_back(kind->id);
-    checkMilestones(sandbox, events, faults);
+    checkEvents(sandbox, events, faults);
     std::vector<std::string> flaws;
     for (const FlawSpec& flaw : topic.flaws)
         flaws.emplace_back(flaw.name);
@@ -242,8 +250,6 @@ void checkScreen(const Sandbox& sandbox, const Sandbox::Example& scenario,
     for (const Reference& rule : scenario.rules)
         requireKnown(rule, "rule", names, faults);
     std::vector<Fault> found;
-    if (!scenario.opensWhen.empty())
-        readCondition(scenario.opensWhen, run, found);
     for (const Sandbox::Button& button : scenario.actions) {
         if (!button.when.empty()) readCondition(button.when, run, found);
         Fault error;

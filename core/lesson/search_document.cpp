@@ -6,10 +6,12 @@
 #include <utility>
 
 #include "kernel/suggestion.h"
+#include "kernel/words.h"
 #include "lesson/front_matter.h"
 #include "lesson/link.h"
 #include "lesson/misconceptions.h"
 #include "lesson/sandbox.h"
+#include "script/text.h"
 
 namespace lockstep::lesson {
 
@@ -97,16 +99,35 @@ SearchDocument misconceptionDocument(const Misconception& one) {
     return document;
 }
 
+// Reading the whole script would need its topic, which the browser may not
+// have.
+std::vector<std::string> notesInScript(const std::string& script) {
+    std::vector<std::string> notes;
+    for (const std::string_view line : script::linesOf(script)) {
+        std::optional<Fault> ignored;
+        const std::vector<Word> words = splitWords(line, ignored);
+        if (words.size() < 2 || !words[0].is("note")) continue;
+        std::erase(notes.emplace_back(words[1].text), '*');
+    }
+    return notes;
+}
+
 void addScenarioDocuments(const std::string& topic,
                           SearchDocuments& documents) {
     for (const Sandbox::Example& one : builtInSandbox(topic).scenarios) {
         SearchDocument document{SearchKind::scenario, topic + '/' + one.id,
                                 courseOf(topic), one.name};
-        document.passages = {one.description, one.suggestion};
+        document.passages = {one.description};
         // The result of breaking a rule is not true of the real algorithm.
         const bool isFlawed = one.script.text.find("flaw") != std::string::npos;
-        (isFlawed ? document.passages : document.conclusions)
-            .push_back(one.result);
+        std::vector<std::string> notes = notesInScript(one.script.text);
+        if (!isFlawed && !notes.empty()) {
+            document.conclusions.push_back(std::move(notes.back()));
+            notes.pop_back();
+        }
+        for (std::string& note : notes)
+            if (note != one.description)
+                document.passages.push_back(std::move(note));
         documents.push_back(std::move(document));
     }
 }

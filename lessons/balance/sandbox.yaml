@@ -7,9 +7,6 @@ scenarios:
     settings: [policy, arrivals, servers]
     panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [{at: balance.picked, label: First request}, queue-grows, long-queue]
-    result: Round robin ignores load, so requests pile up at slow server b.
-    try: Change the algorithm to Least connections.
     script: |
       topic balance
       servers a b c
@@ -17,8 +14,10 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
+      note "Round robin sends requests to the three servers in turn, but server b takes three times as long to finish each one." auto
       run until queue.b >= 12
       expect queue.a < 4 and queue.c < 4
+      note "Round robin ignores load, so requests pile up at slow server b."  # TRY Change the algorithm to Least connections.
   - name: Least connections
     id: least-connections
     description: With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests.
@@ -27,9 +26,6 @@ scenarios:
     settings: [policy, arrivals, servers]
     panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [less-for-busy, short-queues, small-share]
-    result: Slow server b got the fewest requests, and its queue stayed short.
-    try: Change the algorithm to Round robin.
     script: |
       topic balance
       servers a b c
@@ -38,8 +34,10 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
+      note "With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests." auto
       run 12 s
       expect picks.b < picks.a and picks.b < picks.c and queue.b < 3
+      note "Slow server b got the fewest requests, and its queue stayed short."  # TRY Change the algorithm to Round robin.
   - name: Weighted servers
     id: weighted-servers
     description: Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns.
@@ -47,9 +45,6 @@ scenarios:
     settings: [policy, arrivals, servers]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [weighted, large-share, short-queues]
-    result: Server a got three of every five requests, to match its speed.
-    try: Change the algorithm to Round robin, and watch b and c.
     script: |
       topic balance
       servers a:3 b:1 c:1
@@ -57,8 +52,10 @@ scenarios:
       arrivals 4
       service 600..1200 ms
       given a speed=3
+      note "Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns." auto
       run until requests = 45
       expect picks.a = 27
+      note "Server a got three of every five requests, to match its speed."  # TRY Change the algorithm to Round robin, and watch b and c.
   - name: A server crashes
     id: a-server-crashes
     description: Requests to server b fail until it has failed three consecutive health checks and is taken out of rotation.
@@ -67,9 +64,6 @@ scenarios:
     settings: [health-check, fall, next-server]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
-    moments: [undetected-crash, {at: balance.checked, label: First failed check}, out-of-rotation]
-    result: Requests to b failed until it had missed three health checks.
-    try: Restart b, and count the checks before it returns.
     script: |
       topic balance
       servers a b c
@@ -77,10 +71,12 @@ scenarios:
       service 150..450 ms
       max-fails 0
       health-check 1 s
+      note "Requests to server b fail until it has failed three consecutive health checks and is taken out of rotation." auto
       crash b
       run until health.b = checked-down
       run 1500 ms
       expect failed.b > 0
+      note "Requests to b failed until it had missed three health checks."  # TRY Restart b, and count the checks before it returns.
   - name: A backup server
     id: a-backup-server
     description: Servers a and b crash. Once health checks find them down, the backup server c takes over.
@@ -89,9 +85,6 @@ scenarios:
     settings: [health-check, fall, arrivals]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
-    moments: [server.crashed, undetected-crash, {at: balance.found_down, label: Both unhealthy}, backup]
-    result: With both primary servers down, backup server c takes the traffic.
-    try: Restart server a, and watch the traffic return to it.
     script: |
       topic balance
       servers a b c
@@ -101,9 +94,11 @@ scenarios:
       health-check 1 s
       fall 2
       given c backup=yes
+      note "Servers a and b crash. Once health checks find them down, the backup server c takes over." auto
       crash a
       crash b
       run until picks.c >= 1
+      note "With both primary servers down, backup server c takes the traffic."  # TRY Restart server a, and watch the traffic return to it.
   - name: Sticky sessions
     id: sticky-sessions
     description: Source hash sends each client's requests to the same server, however busy that server is.
@@ -112,9 +107,6 @@ scenarios:
     settings: [policy, clients, servers]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [sticky, lopsided, queue-grows]
-    result: Each client kept its server, but the load is uneven.
-    try: Slow down the busiest server. Do its clients move?
     script: |
       topic balance
       servers a b c
@@ -122,8 +114,10 @@ scenarios:
       clients 5
       arrivals 4
       service 150..450 ms
+      note "Source hash sends each client's requests to the same server, however busy that server is." auto
       run until requests = 38
       expect count(share.* > 0.5) = 1
+      note "Each client kept its server, but the load is uneven."  # TRY Slow down the busiest server. Do its clients move?
   - name: Power of two choices
     id: power-of-two-choices
     description: The load balancer samples two of eight servers and picks the less busy one.
@@ -132,17 +126,16 @@ scenarios:
     settings: [policy, choices, arrivals]
     panels: [servers, totals]
     rules: [A request arrives, A server receives a request, A request ends]
-    moments: [two-choices, both-busy, short-queues]
-    result: Comparing only two servers at a time kept every queue short.
-    try: Change the algorithm to Random, and watch the queues.
     script: |
       topic balance
       servers 8
       policy two-choices
       arrivals 6
       service 600..1600 ms
+      note "The load balancer samples two of eight servers and picks the less busy one." auto
       run 6 s
       expect count(queue.* >= 4) = 0
+      note "Comparing only two servers at a time kept every queue short."  # TRY Change the algorithm to Random, and watch the queues.
 actions:
   - verb: request
     label: Send a request
@@ -468,45 +461,68 @@ rules:
       - text: "make it a backup or a primary"
         events: [balance.backup, balance.primary]
         values: "server {server}"
-milestones:
-  - {event: balance.picked, label: "Request {request}", headline: "Request {request} goes to server {server}."}
-  - {event: balance.failed, label: "Request {request} fails"}
-  - {event: balance.failed_with_server, label: ["{server} crashes", Crash], headline: "Server {server} crashes, and its open requests fail."}
-  - {event: balance.crashed, label: Balancer crashes}
-  - {event: balance.rejected, label: Request rejected, headline: "The client gets an error for request {request}."}
-  - {event: balance.disabled, label: "{server} marked down", headline: "Server {server} is marked down for {time}."}
-  - {event: balance.found_down, label: "{server} unhealthy", headline: "Health checks mark server {server} as unhealthy."}
-  - {event: balance.found_up, label: "{server} healthy", headline: "Server {server} passes its health checks and returns."}
-  - {event: balance.ejected, label: "{server} ejected", headline: "Outlier detection ejects server {server} for {time}."}
-  - {event: balance.came_back, label: "{server} returns", headline: "Server {server} returns to the rotation."}
-  - {event: balance.down, label: "{server} removed", headline: "Server {server} is removed from the pool."}
-  - {event: balance.up, label: "{server} joins", headline: "Server {server} joins the pool."}
-  - {event: balance.added, label: "{server} joins", headline: "A new server, {server}, joins the pool."}
-  - {event: balance.hung, label: "{server} hangs", headline: "Server {server} hangs."}
-  - {event: balance.weight, label: "{server} has weight {weight}"}
+events:
+  - {event: balance.picked, label: "Request {request}", title: "Request {request} goes to server {server}."}
+  - event: balance.failed
+    label: "Request {request} fails"
+    causes:
+      - {after: [server.crashed, balance.hung], since: server.restarted}
+  - event: balance.failed_with_server
+    label: ["{server} crashes", Crash]
+    title: "Server {server} crashes, and its open requests fail."
+    causes:
+      - {after: [server.crashed, balance.hung], since: server.restarted}
+  - event: balance.crashed
+    label: Balancer crashes
+    causes:
+      - {after: [balance.down, balance.disabled, balance.found_down, balance.ejected]}
+  - {event: balance.rejected, label: Request rejected, title: "The client gets an error for request {request}."}
+  - event: balance.disabled
+    label: "{server} marked down"
+    title: "Server {server} is marked down for {time}."
+    if: "health.{server} != up"
+    causes:
+      - {after: [balance.failed, balance.timed_out, balance.dropped], count: fails}
+  - event: balance.found_down
+    label: "{server} unhealthy"
+    title: "Health checks mark server {server} as unhealthy."
+    if: "health.{server} != up"
+    causes:
+      - {after: [server.crashed, balance.hung], since: server.restarted}
+  - event: balance.found_up
+    label: "{server} healthy"
+    title: "Server {server} passes its health checks and returns."
+    causes:
+      - {after: [server.restarted, balance.found_down]}
+  - event: balance.ejected
+    label: "{server} ejected"
+    title: "Outlier detection ejects server {server} for {time}."
+    if: "health.{server} != up"
+    causes:
+      - {after: [balance.failed, balance.timed_out, balance.dropped], count: failures}
+  - event: balance.came_back
+    label: "{server} returns"
+    title: "Server {server} returns to the rotation."
+    causes:
+      - {after: balance.ejected}
+  - {event: balance.down, label: "{server} removed", title: "Server {server} is removed from the pool."}
+  - {event: balance.up, label: "{server} joins", title: "Server {server} joins the pool."}
+  - {event: balance.added, label: "{server} joins", title: "A new server, {server}, joins the pool."}
+  - {event: balance.hung, label: "{server} hangs", title: "Server {server} hangs.", if: "state.{server} != well"}
+  - {event: balance.weight, label: "{server} has weight {weight}", if: "weight.{server} = {weight}"}
   - {event: balance.speed, label: "{server} runs at {speed}×"}
   - {event: balance.backup, label: "{server} is a backup"}
-  - {event: balance.primary, label: "{server} is a primary", headline: "Server {server} becomes a primary server."}
-sentences:
-  - {events: balance.finished, afterward: "Request {request} finished at {server}."}
-  - {events: balance.picked, afterward: "The load balancer picked server {server} for request {request}."}
-  - {events: [balance.disabled, balance.found_down, balance.ejected], while: "health.{server} != up"}
-  - {events: balance.hung, if: "state.{server} != well"}
-  - {events: balance.weight, if: "weight.{server} = {weight}"}
-causes:
-  - {events: balance.disabled, after: [balance.failed, balance.timed_out, balance.dropped], count: fails}
-  - {events: balance.ejected, after: [balance.failed, balance.timed_out, balance.dropped], count: failures}
-  - {events: [balance.failed, balance.timed_out, balance.found_down, balance.failed_with_server], after: [server.crashed, balance.hung], since: server.restarted}
-  - {events: balance.found_up, after: [server.restarted, balance.found_down]}
-  - {events: balance.came_back, after: balance.ejected}
-  - {events: balance.crashed, after: [balance.down, balance.disabled, balance.found_down, balance.ejected]}
+  - {event: balance.primary, label: "{server} is a primary", title: "Server {server} becomes a primary server."}
+  - event: balance.timed_out
+    causes:
+      - {after: [server.crashed, balance.hung], since: server.restarted}
 situations:
   - id: panic
     after: [balance.found_down, balance.ejected, balance.disabled, balance.down]
     while: panic = on
     tone: trouble
     label: Panic mode
-    headline: The load balancer is in panic mode.
+    say: The load balancer is in panic mode.
     why: Too few servers are healthy, so it also uses the unhealthy ones.
   - id: dropping
     after: balance.dropped
@@ -516,7 +532,7 @@ situations:
     since: dial.turned
     tone: trouble
     label: Requests dropped
-    headline: Server {server} has had to drop requests.
+    say: Server {server} has had to drop requests.
     why: They arrived when its queue was full.
   - id: long-queue
     after: balance.queued
@@ -528,7 +544,7 @@ situations:
     label:
       - "Long waits at {server}"
       - Long waits
-    headline: Requests now wait a long time at server {server}.
+    say: Requests now wait a long time at server {server}.
     why: Each new request waits for the whole queue ahead of it.
   - id: queue-grows
     after: balance.queued
@@ -539,7 +555,7 @@ situations:
     label:
       - "{server} falls behind"
       - Queue grows
-    headline: Server {server} is not keeping up, so its queue grows.
+    say: Server {server} is not keeping up, so its queue grows.
     why: Requests reach it faster than it finishes them.
   - id: backlog
     after: balance.queued
@@ -548,7 +564,7 @@ situations:
     while: queue.{server} >= 2
     tone: trouble
     label: Backlog
-    headline: Server {server} has a backlog.
+    say: Server {server} has a backlog.
     why: Requests wait in its queue until a worker is free.
   - id: caught-up
     after: balance.finished
@@ -559,7 +575,7 @@ situations:
     label:
       - "{server} catches up"
       - Queue drained
-    headline: Server {server} has no backlog left.
+    say: Server {server} has no backlog left.
     why: Its queue is empty again.
   - id: undetected-crash
     after: balance.failed
@@ -567,7 +583,7 @@ situations:
     while: state.{server} = crashed and health.{server} = up
     tone: trouble
     label: Requests fail
-    headline: Server {server} has crashed, but is still in rotation.
+    say: Server {server} has crashed, but is still in rotation.
     why: The load balancer considers it healthy, and the requests that it sends there fail.
   - id: backup
     after: balance.picked
@@ -576,21 +592,21 @@ situations:
     since: [balance.found_up, balance.came_back, balance.up]
     tone: recovery
     label: Backup takes over
-    headline: Backup server {server} takes over.
+    say: Backup server {server} takes over.
     why: A backup gets a request only when no primary server can take it.
   - id: no-servers
     after: balance.rejected
     while: count(health.* = up) = 0 and panic = off and balancer = up
     tone: trouble
     label: No servers
-    headline: No server is in rotation.
+    say: No server is in rotation.
     why: The load balancer rejects every request until a server returns.
   - id: several-down
     after: balance.found_down
     while: health.{server} = checked-down and count(health.* = checked-down) >= 2 and panic = off
     tone: trouble
     label: Servers excluded
-    headline: More than one server is out of rotation.
+    say: More than one server is out of rotation.
     why: They failed their health checks, so they get no new requests.
   - id: out-of-rotation
     after: [balance.found_down, balance.ejected]
@@ -600,7 +616,7 @@ situations:
     label:
       - "{server} out of rotation"
       - Server excluded
-    headline: New requests now avoid server {server}.
+    say: New requests now avoid server {server}.
     why: The load balancer has seen it fail, and has taken it out of rotation.
   - id: failing
     after: [balance.failed, balance.timed_out]
@@ -610,7 +626,7 @@ situations:
     since: [balance.finished, dial.turned]
     tone: trouble
     label: Requests fail
-    headline: Several requests in a row have failed.
+    say: Several requests in a row have failed.
     why: Each one reached a server, but ended in an error or a timeout.
   - id: lopsided
     after: balance.picked
@@ -618,28 +634,28 @@ situations:
     if: requests >= 15 and dial.policy = source-hash and share.{server} > 0.5 and count(health.* = up) >= 3
     tone: trouble
     label: Uneven load
-    headline: Server {server} has received most of the requests.
+    say: Server {server} has received most of the requests.
     why: Hashing looks only at the client, and ignores how busy a server is.
   - id: small-share
     after: balance.picked
     follows: less-for-busy
     if: requests >= 50 and dial.policy = least-connections and share.{server} < 0.25 and count(weight.* >= 0) = 3
     label: Smaller share
-    headline: Server {server} has received under a quarter of the requests.
+    say: Server {server} has received under a quarter of the requests.
     why: An equal split would have given it a third.
   - id: large-share
     after: balance.picked
     follows: weighted
     if: requests >= 20 and dial.policy = smooth-weighted-round-robin and share.{server} > 0.5 and weight.{server} > 1 and count(weight.* > 1) = 1
     label: Larger share
-    headline: Server {server} has received most of the requests.
+    say: Server {server} has received most of the requests.
     why: It has the highest weight.
   - id: both-busy
     after: balance.queued
     follows: two-choices
     if: requests >= 15 and dial.policy = two-choices and dial.slow-start = none and flaws = none and count(active.* = 0) > 0 and count(health.* != up) = 0 and count(backup.* = yes) = 0 and retried = 0
     label: Unlucky sample
-    headline: A request waits although another server is idle.
+    say: A request waits although another server is idle.
     why: The random sample did not include an idle server.
   - id: short-queues
     after: balance.picked
@@ -648,7 +664,7 @@ situations:
     times: 36
     since: [balance.failed, balance.rejected, balance.dropped, balance.timed_out, dial.turned]
     label: Short queues
-    headline: No server has a long queue.
+    say: No server has a long queue.
     why: Each request waits behind only a few others, if any.
   # Each algorithm's steady state. It begins only when it would hide no trouble.
   - id: in-turn
@@ -658,7 +674,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Taking turns
-    headline: The available servers take turns.
+    say: The available servers take turns.
     why: Round robin ignores how busy each server is.
   - id: at-random
     after: balance.picked
@@ -667,7 +683,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Random picks
-    headline: Each request goes to a random server.
+    say: Each request goes to a random server.
     why: The algorithm ignores load, so a busy server may get several requests in a row.
   - id: weighted
     after: balance.picked
@@ -676,7 +692,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Weighted turns
-    headline: The servers take turns according to their weights.
+    say: The servers take turns according to their weights.
     why: A higher weight earns a server more turns, however busy it is.
   - id: dynamic
     after: balance.picked
@@ -685,7 +701,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Dynamic weights
-    headline: The load balancer favors servers that respond quickly.
+    say: The load balancer favors servers that respond quickly.
     why: It calculates each server's weight from its last three response times.
   - id: less-for-busy
     after: balance.picked
@@ -694,7 +710,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Least busy first
-    headline: The load balancer favors the least busy servers.
+    say: The load balancer favors the least busy servers.
     why: A slow server keeps its requests open longer, so it is picked less often.
   - id: load-per-weight
     after: balance.picked
@@ -703,7 +719,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Load per weight
-    headline: The load balancer compares load relative to weight.
+    say: The load balancer compares load relative to weight.
     why: It divides each server's count of open requests by its weight, and favors the lowest.
   - id: two-choices
     after: balance.picked
@@ -712,7 +728,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Random samples
-    headline: The load balancer compares a random sample of servers.
+    say: The load balancer compares a random sample of servers.
     why: It favors the least busy server in the sample.
   - id: low-latency
     after: balance.picked
@@ -721,7 +737,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Fastest first
-    headline: The load balancer favors fast, lightly loaded servers.
+    say: The load balancer favors fast, lightly loaded servers.
     why: It scores a random sample of servers by recent latency and open requests.
   - id: sticky
     after: balance.picked
@@ -730,7 +746,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Sticky sessions
-    headline: Each client's hash determines its server.
+    say: Each client's hash determines its server.
     why: A client keeps its server, however busy, as long as the same servers are available.
   - id: bounded
     after: balance.picked
@@ -739,5 +755,5 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Bounded loads
-    headline: Each client keeps its server unless that server is full.
+    say: Each client keeps its server unless that server is full.
     why: A request skips any server that is unavailable or has reached its load bound.

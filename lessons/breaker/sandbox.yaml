@@ -1,4 +1,4 @@
-# How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents this topic. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: Trip and recover
     id: trip-and-recover
@@ -7,9 +7,6 @@ scenarios:
     settings: [trip, wait, errors]
     panels: [graph, states, calls]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
-    moments: [dial.turned, breaker.opened, fails-fast, breaker.half_opened, breaker.closed]
-    result: The breaker blocked calls for 2 s, and closed once a probe succeeded.
-    try: Stop the dependency, and see what a failed probe does.
     script: |
       topic breaker
       seed 117
@@ -17,12 +14,14 @@ scenarios:
       wait 2 s
       arrivals 2
       service 200 ms
+      note "A circuit breaker stops calls to a failing service, the dependency. It opens after three failures in a row, and tries again 2 s later." auto
       run until answered = 2
       errors 100 %
       run until state = open
       errors 0 %
       run until state = closed
       expect rejected > 0
+      note "The breaker blocked calls for 2 s, and closed once a probe succeeded."  # TRY Stop the dependency, and see what a failed probe does.
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
@@ -30,9 +29,6 @@ scenarios:
     settings: [trip, wait, errors]
     panels: [graph, states, calls]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
-    moments: [breaker.opened, breaker.closed, flapping]
-    result: Random failures keep opening the breaker, which rejects good calls too.
-    try: Require 10 failures in a row under the trip rule.
     script: |
       topic breaker
       trip consecutive 3
@@ -40,9 +36,11 @@ scenarios:
       arrivals 4
       service 200 ms
       errors 40 %
+      note "With 40% errors, three failures in a row happen by chance, so the breaker keeps opening." auto
       run until state = open
       run until state = closed
       run until state = open
+      note "Random failures keep opening the breaker, which rejects good calls too."  # TRY Require 10 failures in a row under the trip rule.
   - name: Outage
     id: outage
     description: The dependency goes down and stays down, so every probe fails and the breaker reopens.
@@ -50,18 +48,17 @@ scenarios:
     settings: [trip, wait, fallback]
     panels: [graph, states, calls]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
-    moments: [breaker.dependency_down, breaker.opened, {at: breaker.opened, label: Reopens}, keeps-reopening]
-    result: Once the breaker opened, only its probes reached the dependency.
-    try: Start the dependency, and watch the next probe.
     script: |
       topic breaker
       trip count-window 10
       wait 2 s
       arrivals 4
       service 200 ms
+      note "The dependency goes down and stays down, so every probe fails and the breaker reopens." auto
       run 1 s
       down
       run until openings = 3
+      note "Once the breaker opened, only its probes reached the dependency."  # TRY Start the dependency, and watch the next probe.
   - name: Bad requests
     id: bad-requests
     description: The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency.
@@ -70,9 +67,6 @@ scenarios:
     settings: [client-errors, bad-requests, trip]
     panels: [graph, states, calls]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
-    moments: [breaker.error_ignored, {at: breaker.call_succeeded, label: A valid call succeeds}, ignores-client-errors]
-    result: Half of the calls got HTTP 400, but the breaker stayed closed.
-    try: Set Client errors to Failure.
     script: |
       topic breaker
       trip count-window 6
@@ -80,8 +74,10 @@ scenarios:
       arrivals 2
       service 200 ms
       bad-requests 60 %
+      note "The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency." auto
       run until bad-requests >= 6
       expect openings = 0
+      note "Half of the calls got HTTP 400, but the breaker stayed closed."  # TRY Set Client errors to Failure.
   - name: Stalled dependency
     id: stalled-dependency
     description: Without a timeout, stuck calls use up every thread while the breaker stays closed.
@@ -90,17 +86,16 @@ scenarios:
     settings: [timeout, threads, trip]
     panels: [graph, states, calls]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open, A call fails or is rejected]
-    moments: [{at: breaker.call_passed, label: First call hangs}, {at: breaker.call_passed, label: Second call hangs}, no-threads]
-    result: The stuck calls never finished, so the breaker counted no failures.
-    try: Set a timeout, and rerun with the change.
     script: |
       topic breaker
       trip consecutive 3
       threads 4
       arrivals 4
       service 1000 s
+      note "Without a timeout, stuck calls use up every thread while the breaker stays closed." auto
       run until starved >= 3
       expect state = closed
+      note "The stuck calls never finished, so the breaker counted no failures."  # TRY Set a timeout, and rerun with the change.
   - name: One bad host
     id: one-bad-host
     description: Each host has its own breaker, so calls to the healthy hosts keep working.
@@ -109,9 +104,6 @@ scenarios:
     settings: [scope, trip, wait]
     panels: [graph]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
-    moments: [breaker.dependency_down, breaker.opened, isolated]
-    result: Only b's breaker opened, and calls to a and c kept working.
-    try: Start over with Breaker scope set to Whole service.
     script: |
       topic breaker
       servers a b c
@@ -120,10 +112,12 @@ scenarios:
       wait 2 s
       arrivals 6
       service 100 ms
+      note "Each host has its own breaker, so calls to the healthy hosts keep working." auto
       down b
       run until state.b = open
       run 1 s
       expect state.a = closed and state.c = closed
+      note "Only b's breaker opened, and calls to a and c kept working."  # TRY Start over with Breaker scope set to Whole service.
   - name: Adaptive throttling
     id: adaptive-throttling
     description: Instead of a breaker, the caller rejects a fraction of its calls to an overloaded dependency.
@@ -132,9 +126,6 @@ scenarios:
     settings: [throttle, capacity, arrivals]
     panels: [graph, throttle]
     rules: [Adaptive throttling]
-    moments: [{at: breaker.turned_away, label: Overloaded}, {at: breaker.throttled, label: Call throttled}, throttling]
-    result: The caller rejects many calls itself, which spares the dependency.
-    try: Raise the capacity, and watch the throttle open up.
     script: |
       topic breaker
       throttle 2
@@ -142,8 +133,9 @@ scenarios:
       arrivals 20
       service 500 ms
       capacity 2
+      note "Instead of a breaker, the caller rejects a fraction of its calls to an overloaded dependency." auto
       run until rejected >= 30
-
+      note "The caller rejects many calls itself, which spares the dependency."  # TRY Raise the capacity, and watch the throttle open up.
 actions:
   - verb: succeed
     label: Successful call
@@ -406,56 +398,72 @@ rules:
         events: [breaker.call_passed]
         without: breaker
         values: "call {call}"
-milestones:
-  - {event: breaker.opened, with: slow, label: Opens, headline: ["{breaker} opens: {slow} of {calls} {calls|call|calls} {slow|was|were} slow.", "{breaker} opens."]}
-  - {event: breaker.opened, with: calls, label: Opens, headline: ["{breaker} opens: {failures} of {calls} {calls|call|calls} failed.", "{breaker} opens."]}
-  - {event: breaker.opened, with: failures, label: Opens}
-  - {event: breaker.opened, with: wait, label: Reopens, headline: "{breaker} reopens: a probe failed."}
-  - {event: breaker.opened, label: Reopens, headline: ["Each of {several} breakers reopens.", "{breaker} reopens before its probes decide.", "{breaker} reopens."]}
-  - {event: breaker.half_opened, flawed: yes, label: Half-open, headline: "{breaker} becomes half-open too early."}
-  - {event: breaker.half_opened, label: Half-open, headline: ["Each of {several} breakers becomes half-open.", "{breaker} is half-open and allows a probe.", "{breaker} is half-open."]}
-  - {event: breaker.closed, label: Closes}
-  - {event: breaker.forced_open, label: Forced open, headline: "Each of {several} breakers is forced open."}
-  - {event: breaker.disabled, label: Disabled, headline: "Each of {several} breakers is disabled."}
-  - {event: breaker.reset, label: Reset, headline: "Each of {several} breakers is reset."}
-  - {event: breaker.dependency_down, label: Outage, headline: "The dependency goes down on hosts {all}."}
-  - {event: breaker.dependency_up, label: Outage ends, headline: "The dependency is back up on hosts {all}."}
+events:
+  - event: breaker.opened
+    label: Reopens
+    title: ["Each of {several} breakers reopens.", "{breaker} reopens before its probes decide.", "{breaker} reopens."]
+    say: "Each of {several} breakers reopens."
+    if: "state.{guard} = open"
+    cases:
+      - {with: slow, label: Opens, title: ["{breaker} opens: {slow} of {calls} {calls|call|calls} {slow|was|were} slow.", "{breaker} opens."], say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
+      - {with: calls, label: Opens, title: ["{breaker} opens: {failures} of {calls} {calls|call|calls} failed.", "{breaker} opens."], say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
+      - {with: failures, label: Opens, say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
+      - {with: wait, label: Reopens, title: "{breaker} reopens: a probe failed.", say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
+    causes:
+      - {with: slow, after: [breaker.call_slow, breaker.call_timed_out], count: slow, unless: breaker.outcome_ignored}
+      - {after: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away, breaker.bad_request, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}
+  - event: breaker.half_opened
+    label: Half-open
+    title: ["Each of {several} breakers becomes half-open.", "{breaker} is half-open and allows a probe.", "{breaker} is half-open."]
+    say: "Each of {several} breakers becomes half-open."
+    if: count(state.* = half-open) >= 1
+    cases:
+      - {flawed: yes, label: Half-open, title: "{breaker} becomes half-open too early.", say: "Each of {several} breakers becomes half-open.", if: count(state.* = half-open) >= 1}
+    causes:
+      - {after: breaker.opened}
+  - event: breaker.closed
+    label: Closes
+    if: count(state.* = closed) >= 1
+    causes:
+      - {after: [breaker.call_succeeded, breaker.call_slow, breaker.half_opened], unless: breaker.outcome_ignored}
+  - event: breaker.forced_open
+    label: Forced open
+    title: "Each of {several} breakers is forced open."
+    say: "Each of {several} breakers is forced open."
+  - {event: breaker.disabled, label: Disabled, title: "Each of {several} breakers is disabled.", say: "Each of {several} breakers is disabled."}
+  - {event: breaker.reset, label: Reset, title: "Each of {several} breakers is reset.", say: "Each of {several} breakers is reset."}
+  - event: breaker.dependency_down
+    label: Outage
+    title: "The dependency goes down on hosts {all}."
+    say: "The dependency goes down on hosts {all}."
+    if: "dependency.{host} = down"
+  - event: breaker.dependency_up
+    label: Outage ends
+    title: "The dependency is back up on hosts {all}."
+    say: "The dependency is back up on hosts {all}."
+    if: "dependency.{host} = up"
   - {event: breaker.call_succeeded, label: "Call {call} succeeds"}
-  - {event: breaker.call_failed, label: "Call {call} fails"}
-  - {event: breaker.call_refused, label: "Call {call} rejected"}
-  - {event: breaker.probe_passed, label: Probe}
+  - event: breaker.call_failed
+    label: "Call {call} fails"
+    causes:
+      - {with: host, after: breaker.dependency_down, since: breaker.dependency_up}
+  - event: breaker.call_refused
+    label: "Call {call} rejected"
+    cases:
+      - {with: breaker, label: "Call {call} rejected", if: count(state.* != closed) >= 1}
+  - {event: breaker.probe_passed, label: Probe, if: count(state.* = half-open) >= 1}
   - {event: breaker.bad_request, label: HTTP 400}
-  - {event: breaker.error_ignored, label: HTTP 400, headline: The breaker ignores this client error.}
-  - {event: breaker.below_minimum, label: Too few calls, headline: ["{breaker} needs {needed} calls, but has seen {calls}.", "{breaker} stays closed."]}
-  - {event: breaker.fell_back, label: Fallback, headline: The fallback returns a cached response.}
+  - {event: breaker.error_ignored, label: HTTP 400, title: The breaker ignores this client error.}
+  - event: breaker.below_minimum
+    label: Too few calls
+    title: ["{breaker} needs {needed} calls, but has seen {calls}.", "{breaker} stays closed."]
+    if: count(state.* = closed) >= 1
+  - {event: breaker.fell_back, label: Fallback, title: The fallback returns a cached response.}
   - {event: breaker.no_thread, label: No free thread}
   - {event: breaker.throttled, label: "Call {call} throttled"}
-sentences:
-  - {events: breaker.call_failed, with: host, afterward: "Call {call} fails."}
-  - {events: breaker.turned_away, afterward: "Call {call} fails."}
-  - {events: breaker.no_thread, afterward: "Call {call} found no free thread."}
-  - {events: breaker.opened, say: "Each of {several} breakers reopens.", while: "state.{guard} = open"}
-  - {events: breaker.half_opened, say: "Each of {several} breakers becomes half-open.", while: "count(state.* = half-open) >= 1"}
-  - {events: breaker.forced_open, say: "Each of {several} breakers is forced open."}
-  - {events: breaker.disabled, say: "Each of {several} breakers is disabled."}
-  - {events: breaker.reset, say: "Each of {several} breakers is reset."}
-  - {events: breaker.closed, if: "count(state.* = closed) >= 1"}
-  - {events: breaker.below_minimum, if: "count(state.* = closed) >= 1"}
-  - {events: breaker.probe_passed, if: "count(state.* = half-open) >= 1"}
-  - {events: breaker.call_passed, with: breaker, if: "count(state.* = closed) >= 1 or count(state.* = disabled) >= 1"}
-  - {events: breaker.call_refused, with: breaker, if: "count(state.* != closed) >= 1"}
-  - {events: breaker.dependency_down, say: "The dependency goes down on hosts {all}.", if: "dependency.{host} = down"}
-  - {events: breaker.dependency_up, say: "The dependency is back up on hosts {all}.", if: "dependency.{host} = up"}
-causes:
-  - {events: breaker.opened, with: slow, after: [breaker.call_slow, breaker.call_timed_out], count: slow, unless: breaker.outcome_ignored}
-  - events: breaker.opened
-    after: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away, breaker.bad_request, breaker.half_opened]
-    count: failures
-    since: [breaker.closed, breaker.reset]
-    unless: breaker.outcome_ignored
-  - {events: breaker.half_opened, after: breaker.opened}
-  - {events: breaker.closed, after: [breaker.call_succeeded, breaker.call_slow, breaker.half_opened], unless: breaker.outcome_ignored}
-  - {events: breaker.call_failed, with: host, after: breaker.dependency_down, since: breaker.dependency_up}
+  - event: breaker.call_passed
+    cases:
+      - {with: breaker, if: count(state.* = closed) >= 1 or count(state.* = disabled) >= 1}
 situations:
   - id: keeps-reopening
     after: breaker.opened
@@ -464,7 +472,7 @@ situations:
     since: [breaker.closed, breaker.reset, breaker.disabled]
     tone: trouble
     label: Keeps reopening
-    headline: "{breaker} keeps reopening."
+    say: "{breaker} keeps reopening."
     why: Its probes have not shown a recovery, so it waits again.
   - id: flapping
     after: breaker.opened
@@ -473,7 +481,7 @@ situations:
     if: event.failures > 0
     tone: trouble
     label: Opens again
-    headline: "{breaker} opens again after an earlier recovery."
+    say: "{breaker} opens again after an earlier recovery."
     why: A successful probe does not prove that the dependency has stopped failing.
   - id: recovered
     after: breaker.closed
@@ -481,19 +489,19 @@ situations:
     if: flaws = none
     tone: recovery
     label: Closes
-    headline: "{breaker} is closed, and calls flow again."
+    say: "{breaker} is closed, and calls flow again."
     why: The probe results suggest that the dependency has recovered.
   - id: isolated
     after: breaker.call_refused
     while: dial.scope = host and count(state.* = open) = 1 and count(state.* != closed) = 1 and count(state.* = closed) >= 1 and flaws = none
     label: One host cut off
-    headline: One breaker is open, and calls still pass through the rest.
+    say: One breaker is open, and calls still pass through the rest.
     why: Each host has its own breaker, so one bad host does not block the others.
   - id: fails-fast
     after: breaker.call_refused
     while: state = open and count(state.* != open) = 0 and flaws = none
     label: Calls fail fast
-    headline: The open breaker rejects calls at once.
+    say: The open breaker rejects calls at once.
     why: Callers do not wait, and the dependency gets time to recover.
   - id: no-threads
     after: breaker.no_thread
@@ -501,7 +509,7 @@ situations:
     since: [breaker.call_succeeded, breaker.call_failed, breaker.call_timed_out, breaker.call_slow, breaker.bad_request, dial.turned]
     tone: trouble
     label: No free thread
-    headline: Unfinished calls hold every thread in the pool.
+    say: Unfinished calls hold every thread in the pool.
     why: New calls fail until one of them finishes or times out.
   - id: threads-return
     after: [breaker.call_passed, breaker.probe_passed]
@@ -510,19 +518,19 @@ situations:
     since: breaker.no_thread
     tone: recovery
     label: Threads are free
-    headline: New calls are finding free threads again.
+    say: New calls are finding free threads again.
   - id: ignores-client-errors
     after: breaker.error_ignored
     while: state = closed and count(state.* != closed) = 0
     times: 5
     since: [dial.turned, breaker.call_failed]
     label: Stays closed
-    headline: Client errors do not open the breaker.
+    say: Client errors do not open the breaker.
     why: An HTTP 400 error is the caller's mistake, and says nothing about the dependency's health.
   - id: throttling
     after: breaker.throttled
     while: refusal > 0
     times: 20
     label: Steady throttling
-    headline: The caller rejects some of its own calls.
+    say: The caller rejects some of its own calls.
     why: The fewer calls the dependency accepts, the fewer the caller sends.

@@ -1,4 +1,4 @@
-# How the sandbox presents broadcast protocols. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents broadcast protocols. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: Sequencer
     id: sequencer
@@ -7,17 +7,16 @@ scenarios:
     settings: [servers, protocol, send-to]
     panels: [cluster, queues]
     rules: ["Sequencer: broadcast m", "Sequencer: numbering", "Sequencer: delivery"]
-    moments: [broadcast.sent, broadcast.sent, numbered, {at: broadcast.held, label: C holds both}, same-order]
-    result: C had m2 before m1, but every node delivered in the sequencer's order.
-    try: Crash the sequencer, A, and then broadcast another message.
     script: |
       topic broadcast
       servers A B C
       protocol sequencer
+      note "Messages can arrive in any order, but all nodes must deliver them (pass them to the application) in one order. A, the sequencer, chooses it." auto
       broadcast B
       broadcast C
       run until messages = none
       expect count(*.delivered = m1 m2) = 3
+      note "C had m2 before m1, but every node delivered in the sequencer's order."  # TRY Crash the sequencer, A, and then broadcast another message.
   - name: The sender crashes
     id: the-sender-crashes
     description: A crashes after sending its message only to B. B relays the message, so C still delivers it.
@@ -25,18 +24,17 @@ scenarios:
     settings: [servers, protocol]
     panels: [cluster, queues]
     rules: ["Reliable: broadcast m", "Reliable: m arrives", "Reliable: delivery"]
-    moments: [broadcast.sent, server.crashed, {at: broadcast.relayed, label: B relays m1}, relayed]
-    result: C never heard from A, but it delivered m1 because B relayed it.
-    try: Step back to “B relays m1”, and crash B while it is sending.
     script: |
       topic broadcast
       servers A B C
       protocol relay
+      note "A crashes after sending its message only to B. B relays the message, so C still delivers it." auto
       broadcast A
       drop data A->C
       crash A
       run until C.delivered = m1
       expect agreement = yes
+      note "C never heard from A, but it delivered m1 because B relayed it."  # TRY Step back to “B relays m1”, and crash B while it is sending.
   - name: Causal order without total order
     id: causal-order-without-total-order
     description: A's m3 and B's m2 both follow m1, as in Kleppmann's notes. They are concurrent, so A and B deliver them in different orders. C holds them back until m1 arrives.
@@ -44,14 +42,12 @@ scenarios:
     settings: [protocol]
     panels: [cluster, queues, orders]
     rules: ["Reliable: broadcast m", "Reliable: m arrives", "Causal: delivery"]
-    moments: [broadcast.sent, different-orders, too-early, caught-up]
-    result: Every node delivered m1 first, but they disagree on the order of m2 and m3.
-    try: Open the scenario “Sequencer” to see how nodes can agree on a single order.
     script: |
       topic broadcast
       servers A B C
       protocol causal
       reorder on
+      note "A's m3 and B's m2 both follow m1, as in Kleppmann's notes. They are concurrent, so A and B deliver them in different orders. C holds them back until m1 arrives." auto
       broadcast A
       delay data A->C 60 ms
       deliver data A->B
@@ -60,6 +56,7 @@ scenarios:
       broadcast A
       run until C.deliveries = 3
       expect causal = yes and total = no
+      note "Every node delivered m1 first, but they disagree on the order of m2 and m3."  # TRY Open the scenario “Sequencer” to see how nodes can agree on a single order.
   - name: Total order with Lamport timestamps
     id: total-order-with-lamport-timestamps
     description: Both messages have time 1, so node IDs break the tie. Each node waits to hear from both of the others.
@@ -67,17 +64,16 @@ scenarios:
     settings: [servers, acks]
     panels: [cluster, queues]
     rules: ["Lamport: broadcast m", "Lamport: timestamp t arrives", "Lamport: delivery"]
-    moments: [broadcast.sent, broadcast.sent, {at: broadcast.delivered, label: First delivery}, same-order]
-    result: Every node delivered m1 before m2, because timestamp 1.A is less than 1.C.
-    try: Crash B, and then broadcast another message.
     script: |
       topic broadcast
       servers A B C
       protocol lamport
+      note "Both messages have time 1, so node IDs break the tie. Each node waits to hear from both of the others." auto
       broadcast A
       broadcast C
       run until count(*.deliveries = 2) = 3
       expect count(*.delivered = m1 m2) = 3
+      note "Every node delivered m1 before m2, because timestamp 1.A is less than 1.C."  # TRY Crash B, and then broadcast another message.
   - name: Total order with ISIS
     id: total-order-with-isis
     description: Every node proposes a priority for each message, and the sender picks the highest. Watch the queues change order.
@@ -85,20 +81,19 @@ scenarios:
     settings: [servers]
     panels: [cluster, queues]
     rules: ["ISIS: propose", "ISIS: agree", "ISIS: final(m, p) arrives", "ISIS: delivery"]
-    moments: [broadcast.sent, broadcast.agreed, broadcast.agreed, same-order]
-    result: Every node delivered m2 first, because it has the lower final priority.
-    try: Crash B, and then broadcast another message.
     script: |
       topic broadcast
       servers A B C
       protocol isis
       given B clock=4
       given C clock=2
+      note "Every node proposes a priority for each message, and the sender picks the highest. Watch the queues change order." auto
       broadcast A
       broadcast C
       deliver data C->B
       run until messages = none
       expect count(*.delivered = m2 m1) = 3
+      note "Every node delivered m2 first, because it has the lower final priority."  # TRY Crash B, and then broadcast another message.
   - name: No relaying
     id: no-relaying
     description: With this flaw, B does not forward the message. A crashes before reaching C, so the surviving nodes disagree.
@@ -106,20 +101,18 @@ scenarios:
     settings: [servers]
     panels: [cluster, queues]
     rules: ["Reliable: broadcast m", "Reliable: m arrives", "Reliable: delivery"]
-    opens: broadcasts = 1
-    moments: [{at: network.dropped, label: Copy to C lost}, server.crashed, {at: broadcast.not_relayed, label: B does not relay}]
-    result: B delivered m1, but C never will, because no node relayed it.
-    try: Step back to “A crashes”, fix the flaw, and continue.
     script: |
       topic broadcast
       servers A B C
       protocol relay
       flaw no-relay
       broadcast A
+      note "With this flaw, B does not forward the message. A crashes before reaching C, so the surviving nodes disagree." auto
       drop data A->C
       crash A
       run until messages = none
       expect B.delivered = m1 and C.delivered = none
+      note "B delivered m1, but C never will, because no node relayed it."  # TRY Step back to “A crashes”, fix the flaw, and continue.
   - name: Senders deliver immediately
     id: senders-deliver-immediately
     description: With this flaw, B and C each deliver their own message first, without waiting for the sequencer.
@@ -127,19 +120,18 @@ scenarios:
     settings: [servers]
     panels: [cluster, queues]
     rules: ["Sequencer: broadcast m", "Sequencer: numbering", "Sequencer: delivery"]
-    moments: [broadcast.sent, broadcast.sent, {at: broadcast.numbered, label: m1 numbered}, {at: broadcast.numbered, label: m2 numbered}]
-    result: B and C each delivered their own message first, so their orders differ.
-    try: Fix the flaw, and then broadcast from B and C again.
     script: |
       topic broadcast
       servers A B C
       protocol sequencer
       flaw self-delivery
+      note "With this flaw, B and C each deliver their own message first, without waiting for the sequencer." auto
       broadcast B
       broadcast C
       deliver data B->A
       run until messages = none
       expect B.delivered = m1 m2 and C.delivered = m2 m1
+      note "B and C each delivered their own message first, so their orders differ."  # TRY Fix the flaw, and then broadcast from B and C again.
   - name: No tie-breaker
     id: no-tie-breaker
     description: With this flaw, two messages with Lamport time 1 stay in order of arrival, which differs between A and C.
@@ -147,18 +139,17 @@ scenarios:
     settings: [servers]
     panels: [cluster, queues]
     rules: ["Lamport: broadcast m", "Lamport: timestamp t arrives", "Lamport: delivery"]
-    moments: [broadcast.sent, broadcast.sent, {at: broadcast.tied, label: Tie at B}, {at: broadcast.delivered, label: A delivers}, {at: broadcast.delivered, label: C delivers}]
-    result: A and C kept the tied messages in order of arrival, so their orders differ.
-    try: Step back to “C sends m2”, fix the flaw, and continue.
     script: |
       topic broadcast
       servers A B C
       protocol lamport
       flaw no-tie-break
+      note "With this flaw, two messages with Lamport time 1 stay in order of arrival, which differs between A and C." auto
       broadcast A
       broadcast C
       run until count(*.deliveries = 2) = 3
       expect A.delivered = m1 m2 and C.delivered = m2 m1
+      note "A and C kept the tied messages in order of arrival, so their orders differ."  # TRY Step back to “C sends m2”, fix the flaw, and continue.
   - name: An acknowledgment overtakes a message
     id: an-acknowledgment-overtakes-a-message
     description: Without FIFO links, C gets A's acknowledgment before m1. C concludes that nothing older is coming and delivers m2 first.
@@ -166,19 +157,18 @@ scenarios:
     settings: [servers]
     panels: [cluster, queues]
     rules: ["Lamport: broadcast m", "Lamport: timestamp t arrives", "Lamport: delivery"]
-    moments: [{at: network.delayed, label: m1 delayed}, broadcast.sent, {at: broadcast.overtaken, label: m1 overtaken}, broadcast.delivered]
-    result: C delivered m2 before m1, because A's acknowledgment overtook m1.
-    try: Step back to “B sends m2”, and make m1 arrive at C right away.
     script: |
       topic broadcast
       servers A B C
       protocol lamport
       flaw reordering
+      note "Without FIFO links, C gets A's acknowledgment before m1. C concludes that nothing older is coming and delivers m2 first." auto
       broadcast A
       delay data A->C 80 ms
       broadcast B
       run until C.deliveries = 2
       expect A.delivered = m1 m2 and C.delivered = m2 m1
+      note "C delivered m2 before m1, because A's acknowledgment overtook m1."  # TRY Step back to “B sends m2”, and make m1 arrive at C right away.
   - name: Skipping a tentative message
     id: skipping-a-tentative-message
     description: With this flaw, an ISIS node delivers a message as soon as its priority is final. A and C each deliver their own message first.
@@ -186,14 +176,12 @@ scenarios:
     settings: [servers]
     panels: [cluster, queues]
     rules: ["ISIS: propose", "ISIS: agree", "ISIS: final(m, p) arrives", "ISIS: delivery"]
-    moments: [broadcast.sent, broadcast.sent, broadcast.delivered, broadcast.delivered]
-    result: A did not wait for the final priority of m2, so A and C disagree.
-    try: Step back to “C sends m2”, fix the flaw, and continue.
     script: |
       topic broadcast
       servers A B C
       protocol isis
       flaw skip-tentative
+      note "With this flaw, an ISIS node delivers a message as soon as its priority is final. A and C each deliver their own message first." auto
       broadcast A
       broadcast C
       deliver data A->B
@@ -204,6 +192,7 @@ scenarios:
       deliver propose B->C
       run until messages = none
       expect A.delivered = m1 m2 and C.delivered = m2 m1
+      note "A did not wait for the final priority of m2, so A and C disagree."  # TRY Step back to “C sends m2”, fix the flaw, and continue.
 hold-back: yes
 actions:
   - verb: broadcast
@@ -417,36 +406,38 @@ rules:
       - text: "deliver the message"
         events: [broadcast.delivered]
         values: "{message}"
-milestones:
+events:
   - {event: broadcast.held, label: Held back}
   - {event: broadcast.sent, label: ["{node} sends {message}", Broadcast]}
-  - {event: broadcast.agreed, label: "Priority {priority}", headline: "{message} gets the final priority {priority}."}
-  - {event: broadcast.delivered, label: ["{node} delivers {message}", Delivery], headline: "{node} delivers {message}."}
-sentences:
-  - {events: broadcast.delivered, if: "delivered-by.{message} contains {node}"}
+  - {event: broadcast.agreed, label: "Priority {priority}", title: "{message} gets the final priority {priority}."}
+  - event: broadcast.delivered
+    tell: never
+    label: ["{node} delivers {message}", Delivery]
+    title: "{node} delivers {message}."
+    if: "delivered-by.{message} contains {node}"
+  - {event: network.lost, tell: never}
 servers-label: Nodes
-routine: [broadcast.delivered, network.lost]
 situations:
   - id: blocked
     after: [broadcast.held, broadcast.received, broadcast.ack_received, broadcast.proposal_received, broadcast.finalized, broadcast.number_learned, broadcast.duplicate, network.lost, network.dropped, server.crashed]
     while: blocked = yes
     tone: trouble
     label: Delivery blocked
-    headline: Delivery is blocked.
+    say: Delivery is blocked.
     why: A node is holding back a message, and what it is waiting for is not on its way.
   - id: same-order
     after: broadcast.delivered
     if: same(*.delivered) and {node}.deliveries >= 2 and count(*.queue != none) = 0 and total = yes
     tone: recovery
     label: Same order
-    headline: All nodes have delivered the same messages in the same order.
+    say: All nodes have delivered the same messages in the same order.
     why: This is called total order. Replicas that apply updates in one order stay identical.
   - id: different-orders
     after: broadcast.delivered
     if: total = no and (dial.protocol = relay or dial.protocol = fifo or dial.protocol = causal)
     times: 1
     label: Orders differ
-    headline: The nodes are delivering messages in different orders.
+    say: The nodes are delivering messages in different orders.
     why: This protocol allows that. Only total order broadcast rules it out.
   - id: caught-up
     after: broadcast.delivered
@@ -455,53 +446,53 @@ situations:
     if: "{node}.queue = none"
     tone: recovery
     label: "{node} catches up"
-    headline: "{node} has now delivered everything that it held back."
+    say: "{node} has now delivered everything that it held back."
   - id: too-early
     after: broadcast.held
     per: node
     if: dial.protocol = fifo or dial.protocol = causal
     label: "{node} holds back"
-    headline: "{message} has reached {node} too early, so it is held back."
+    say: "{message} has reached {node} too early, so it is held back."
     why: "{node} must deliver {earlier} first."
   - id: relayed
     after: broadcast.relayed
     if: agreement = yes and count(*.up = no) > 0 and count(*.queue != none) = 0
     tone: recovery
     label: Survivors agree
-    headline: Despite the crash, every surviving node has {message}.
+    say: Despite the crash, every surviving node has {message}.
     why: Nodes relay each message when it first arrives, so delivery does not depend on the sender.
   - id: numbered
     after: broadcast.numbered
     if: flaws = none
     label: "{message} is number {number}"
-    headline: The sequencer, {node}, assigns number {number} to {message}.
+    say: The sequencer, {node}, assigns number {number} to {message}.
     why: Nodes deliver messages in numerical order, whatever order they arrive in.
   - id: by-number
     after: broadcast.number_learned
     if: delivered-by.{message} contains {node} and dial.duplicate = 0 % and flaws = none
     label: "{node} delivers"
-    headline: "{node} learns that {message} is number {number} and delivers it."
+    say: "{node} learns that {message} is number {number} and delivers it."
     why: No earlier message in the order is still missing.
   - id: relay
     after: broadcast.relayed
     if: delivered-by.{message} contains {node}
     label: "{node} relays {message}"
-    headline: "{node} delivers {message} and relays it to the other nodes."
+    say: "{node} delivers {message} and relays it to the other nodes."
     why: The sender might crash before it has reached everyone.
   - id: by-timestamp
     after: broadcast.delivered
     if: dial.protocol = lamport and {node}.deliveries <= 4 and flaws = none
     label: "{node} delivers"
-    headline: "{node} has now delivered <{node}.delivered>."
+    say: "{node} has now delivered <{node}.delivered>."
     why: Every other node has sent it an equal or later Lamport time.
   - id: by-priority
     after: broadcast.delivered
     if: dial.protocol = isis and {node}.deliveries <= 4 and flaws = none
     label: "{node} delivers"
-    headline: "{node} has now delivered <{node}.delivered>."
+    say: "{node} has now delivered <{node}.delivered>."
     why: A message is delivered once it is first in the queue and its priority is final.
   - id: deliveries
     after: broadcast.delivered
     if: "{node}.deliveries <= 4 and {node}.deliveries > 1"
     label: "{node} delivers"
-    headline: "{node} has now delivered <{node}.delivered>."
+    say: "{node} has now delivered <{node}.delivered>."

@@ -1,4 +1,4 @@
-# How the sandbox presents Byzantine faults. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents Byzantine faults. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: Play the traitor
     id: play-the-traitor
@@ -7,15 +7,14 @@ scenarios:
     settings: [servers, faults]
     panels: [cluster, values]
     rules: [The commander in OM(m), A lieutenant in OM(m), A lieutenant decides, A traitor]
-    moments: [byzantine.ordered, reports, byzantine.lied, conflict, agreement]
-    result: L3's lie was outvoted 2 to 1, so both loyal lieutenants attack.
-    try: Make L1 a traitor that also tells L2 to retreat, and then order another attack.
     script: |
       topic byzantine
       given L3 tells=L2:retreat
+      note "Loyal lieutenants must agree on the order from their commander, C, although anyone might lie. They compare what they heard, but L3 is a traitor." auto
       order attack
       run until messages = none
       expect L1.decision = attack and L2.decision = attack
+      note "L3's lie was outvoted 2 to 1, so both loyal lieutenants attack."  # TRY Make L1 a traitor that also tells L2 to retreat, and then order another attack.
   - name: Only three generals
     id: only-three-generals
     description: As in Figure 1 of the Byzantine generals paper, L2 lies about the order. L1 has no majority, so it retreats and disobeys a loyal commander.
@@ -23,16 +22,15 @@ scenarios:
     settings: [servers]
     panels: [cluster, values]
     rules: [The commander in OM(m), A lieutenant in OM(m), A lieutenant decides, A traitor]
-    moments: [byzantine.ordered, byzantine.lied, byzantine.decided]
-    result: L1 disobeyed a loyal commander. Three generals cannot tolerate a traitor.
-    try: Increase Nodes to 4, and see the same lie get outvoted.
     script: |
       topic byzantine
       servers 3
       given L2 tells=L1:retreat
+      note "As in Figure 1 of the Byzantine generals paper, L2 lies about the order. L1 has no majority, so it retreats and disobeys a loyal commander." auto
       order attack
       run until messages = none
       expect L1.decision = retreat
+      note "L1 disobeyed a loyal commander. Three generals cannot tolerate a traitor."  # TRY Increase Nodes to 4, and see the same lie get outvoted.
   - name: Seven generals, two traitors
     id: seven-generals-two-traitors
     description: The commander and L6 both lie. The oral messages algorithm for two traitors, OM(2), takes three rounds and 156 messages.
@@ -40,17 +38,16 @@ scenarios:
     settings: [faults]
     panels: [cluster]
     rules: [The commander in OM(m), A lieutenant in OM(m), A lieutenant decides, A traitor]
-    moments: [byzantine.ordered, byzantine.lied, conflict, agreement]
-    result: All five loyal lieutenants attack, despite two traitors.
-    try: Set “Traitors to tolerate” to 1, and see whether two rounds are enough.
     script: |
       topic byzantine
       servers 7
       given C tells=L4:retreat,L5:retreat
       given L6 tells=L1:retreat,L4:retreat
+      note "The commander and L6 both lie. The oral messages algorithm for two traitors, OM(2), takes three rounds and 156 messages." auto
       order attack
       run until messages = none
       expect count(*.decision = attack) = 5
+      note "All five loyal lieutenants attack, despite two traitors."  # TRY Set “Traitors to tolerate” to 1, and see whether two rounds are enough.
   - name: PBFT with a failed backup
     id: pbft-with-a-failed-backup
     description: As in Figure 1 of the PBFT paper, a request goes through the pre-prepare, prepare, and commit phases without any help from R3.
@@ -58,17 +55,15 @@ scenarios:
     settings: [servers]
     panels: [cluster, log]
     rules: [The client sends a request, Pre-prepare, Prepare, Commit, Execute, The client receives a reply]
-    opens: R3.role = down
-    moments: [{at: byzantine.proposed, label: Pre-prepare}, prepare-phase, commit-phase, reply-phase, byzantine.accepted]
-    result: Three of the four replicas form a quorum, so x was executed without R3.
-    try: Crash R2 as well, and then send another request.
     script: |
       topic byzantine
       protocol pbft
       crash R3
+      note "As in Figure 1 of the PBFT paper, a request goes through the pre-prepare, prepare, and commit phases without any help from R3." auto
       request x
       run until completed = 1
       expect count(*.executed = x) = 3
+      note "Three of the four replicas form a quorum, so x was executed without R3."  # TRY Crash R2 as well, and then send another request.
   - name: A lying primary
     id: a-lying-primary
     description: R0 proposes x to R1 and R2, but proposes y to R3 at the same sequence number. Only x can gather a quorum, so R3 falls behind but executes nothing wrong.
@@ -76,18 +71,17 @@ scenarios:
     settings: [wait]
     panels: [cluster, log]
     rules: [Pre-prepare, Prepare, Commit, Execute, A traitor]
-    moments: [byzantine.lied, equivocation, {at: reply-phase, label: x committed}, gap]
-    result: Only x reached a quorum at number 1. R3 is behind, but it is not wrong.
-    try: Have R1 and R2 suspect the primary, and watch R3 catch up in the new view.
     script: |
       topic byzantine
       protocol pbft
       given R0 tells=R3:y
+      note "R0 proposes x to R1 and R2, but proposes y to R3 at the same sequence number. Only x can gather a quorum, so R3 falls behind but executes nothing wrong." auto
       request x
       request y
       deliver request client->R0 request=x
       run until completed = 2
       expect R1.executed = x y and R2.executed = x y and R3.executed = none
+      note "Only x reached a quorum at number 1. R3 is behind, but it is not wrong."  # TRY Have R1 and R2 suspect the primary, and watch R3 catch up in the new view.
   - name: A view change
     id: a-view-change
     description: The primary crashes after x is executed. The client retries y, the backups time out, and R1 starts view 1 with x still at number 1.
@@ -95,19 +89,17 @@ scenarios:
     settings: [wait]
     panels: [cluster, views]
     rules: [The client sends a request, Prepare, Commit, Execute, View change, Starting a new view, A backup receives a new view]
-    opens: completed = 1 and messages = none
-    moments: [server.crashed, changing-view, byzantine.new_view, service-resumes]
-    result: R1 took over as the primary, kept x at number 1, and put y at number 2.
-    try: Send another request, and see which replica the client sends it to.
     script: |
       topic byzantine
       protocol pbft
       request x
       settle
+      note "The primary crashes after x is executed. The client retries y, the backups time out, and R1 starts view 1 with x still at number 1." auto
       crash R0
       request y
       run until completed = 2
       expect R1.role = primary and R1.executed = x y
+      note "R1 took over as the primary, kept x at number 1, and put y at number 2."  # TRY Send another request, and see which replica the client sends it to.
   - name: Only three replicas
     id: only-three-replicas
     description: With this flaw, two of three replicas form a quorum. The traitor R0 commits x with R1 and y with R2 at the same sequence number.
@@ -115,20 +107,19 @@ scenarios:
     settings: [servers]
     panels: [cluster, log]
     rules: [Pre-prepare, Prepare, Commit, Execute, A traitor]
-    moments: [byzantine.lied, equivocation, {at: byzantine.executed, label: First execution}, diverged]
-    result: R1 and R2 disagree at number 1, because their quorums share only R0.
-    try: Increase Nodes to 4, so that any two quorums share an honest replica.
     script: |
       topic byzantine
       protocol pbft
       servers 3
       given R0 tells=R2:y
       flaw three-replicas
+      note "With this flaw, two of three replicas form a quorum. The traitor R0 commits x with R1 and y with R2 at the same sequence number." auto
       request x
       request y
       deliver request client->R0 request=x
       run until broken != none
       expect R1.executed = x y and R2.request.1 = y
+      note "R1 and R2 disagree at number 1, because their quorums share only R0."  # TRY Increase Nodes to 4, so that any two quorums share an honest replica.
   - name: Quorums of f + 1
     id: quorums-of-f-1
     description: With this flaw, the traitor R0 and any one backup form a quorum. R3 executes y at number 1, while the others execute x.
@@ -136,19 +127,18 @@ scenarios:
     settings: [servers]
     panels: [cluster, log]
     rules: [Pre-prepare, Prepare, Commit, Execute, A traitor]
-    moments: [byzantine.lied, equivocation, {at: byzantine.executed, label: x executed}, diverged]
-    result: R1 executed x and R3 executed y, because their quorums share no honest replica.
-    try: Step back to “R0 lies”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
       given R0 tells=R3:y
       flaw small-quorum
+      note "With this flaw, the traitor R0 and any one backup form a quorum. R3 executes y at number 1, while the others execute x." auto
       request x
       request y
       deliver request client->R0 request=x
       run until broken != none
       expect R1.request.1 = x and R1.phase.1 = executed and R3.executed = y
+      note "R1 executed x and R3 executed y, because their quorums share no honest replica."  # TRY Step back to “R0 lies”, fix the flaw, and continue.
   - name: Counting a sender twice
     id: counting-a-sender-twice
     description: With this flaw, the traitor R0 fills R3's quorums with its own extra votes. R3 executes y at number 1, where the others executed x.
@@ -156,10 +146,6 @@ scenarios:
     settings: [servers]
     panels: [cluster, log]
     rules: [Commit, Execute, A traitor]
-    opens: completed = 2 and messages = none
-    moments: [{at: byzantine.lied, label: Extra prepare}, {at: byzantine.lied, label: Extra commit}, {at: byzantine.executed, label: R3 executes y}, {at: byzantine.reply_received, label: R3 replies}]
-    result: R3 counted R0's repeated votes as a quorum and executed y instead of x.
-    try: Step back to “Extra commit”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
@@ -169,10 +155,12 @@ scenarios:
       request y
       deliver request client->R0 request=x
       settle
+      note "With this flaw, the traitor R0 fills R3's quorums with its own extra votes. R3 executes y at number 1, where the others executed x." auto
       send R0 R3 prepare y
       send R0 R3 commit y
       run until messages = none
       expect R3.request.1 = y and R1.request.1 = x
+      note "R3 counted R0's repeated votes as a quorum and executed y instead of x."  # TRY Step back to “Extra commit”, fix the flaw, and continue.
   - name: No commit phase
     id: no-commit-phase
     description: With this flaw, R3 executes x when no other replica has prepared it. The others change views without R3 and give the same number to y.
@@ -180,13 +168,11 @@ scenarios:
     settings: [wait]
     panels: [cluster, log]
     rules: [Pre-prepare, Prepare, Commit, Execute, View change, Starting a new view, A backup receives a new view]
-    moments: [{at: byzantine.executed, label: R3 executes x}, network.partitioned, byzantine.new_view, {at: byzantine.executed, label: R2 executes y}]
-    result: The new view never learned that R3 had executed x, and it reused number 1.
-    try: Step back to before R3 executes x, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
       flaw skip-commit
+      note "With this flaw, R3 executes x when no other replica has prepared it. The others change views without R3 and give the same number to y." auto
       request x
       deliver client->R0
       drop R0->R1
@@ -206,6 +192,7 @@ scenarios:
       deliver client->R1
       run until broken != none
       expect R3.executed = x and R2.executed = y
+      note "The new view never learned that R3 had executed x, and it reused number 1."  # TRY Step back to before R3 executes x, fix the flaw, and continue.
   - name: Trusting the first reply
     id: trusting-the-first-reply
     description: With this flaw, the client accepts a result that the traitor R3 made up before any replica executed the request.
@@ -213,18 +200,17 @@ scenarios:
     settings: [servers]
     panels: [cluster, replies]
     rules: [The client sends a request, Pre-prepare, Prepare, Commit, Execute, The client receives a reply, A traitor]
-    moments: [byzantine.lied, byzantine.accepted, {at: byzantine.executed, label: x executed}, {at: byzantine.reply_received, label: True result}]
-    result: The client accepted the traitor's 99, although the true result is 1.
-    try: Step back to “R3 lies”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
       given R3 tells=client:99
       flaw one-reply
+      note "With this flaw, the client accepts a result that the traitor R3 made up before any replica executed the request." auto
       request x
       send R3 client reply 99
       run until messages = none
       expect results = 99 and count(*.executed = x) = 4
+      note "The client accepted the traitor's 99, although the true result is 1."  # TRY Step back to “R3 lies”, fix the flaw, and continue.
   - name: An unchecked new view
     id: an-unchecked-new-view
     description: With this flaw, the traitor R1 becomes the primary and replaces x with y at number 1. R3, which missed x, executes y there.
@@ -232,10 +218,6 @@ scenarios:
     settings: [wait]
     panels: [cluster, views]
     rules: [Commit, Execute, View change, Starting a new view, A backup receives a new view, A traitor]
-    opens: R1.role = changing
-    moments: [changing-view, false-view, {at: byzantine.view_entered, label: View accepted}, {at: byzantine.executed, label: R3 executes y}]
-    result: The backups trusted the new view, so R3 executed y where the others have x.
-    try: Step back to “View change”, fix the flaw, and continue.
     script: |
       topic byzantine
       protocol pbft
@@ -251,9 +233,11 @@ scenarios:
       tell R1 R2 y
       tell R1 R3 y
       timeout R1
+      note "With this flaw, the traitor R1 becomes the primary and replaces x with y at number 1. R3, which missed x, executes y there." auto
       timeout R2
       run until broken != none
       expect R3.executed contains y and R0.executed contains x
+      note "The backups trusted the new view, so R3 executed y where the others have x."  # TRY Step back to “View change”, fix the flaw, and continue.
 actions:
   - verb: order
     label: Give an order
@@ -484,29 +468,39 @@ rules:
       - text: "  or say nothing"
         events: [byzantine.withheld]
         values: "to {to}"
-milestones:
-  - {event: byzantine.prepared, label: "{replica} prepared", headline: "{replica} has prepared {request} and multicasts a commit."}
-  - {event: byzantine.turned, label: ["{traitor} turns traitor", New traitor], headline: "{traitor} is now a traitor."}
-  - {event: byzantine.lied, label: "{traitor} lies", headline: "{traitor} lies to {to}."}
-  - {event: byzantine.ordered, label: "Order: {value}", headline: ["{commander} has to send the order '{value}' to everyone.", "The order is {value}."]}
-  - {event: byzantine.defaulted, label: Message missing, headline: "{general} is missing a message, so it uses retreat."}
+events:
+  - {event: byzantine.prepared, tell: never, label: "{replica} prepared", title: "{replica} has prepared {request} and multicasts a commit."}
+  - event: byzantine.turned
+    label: ["{traitor} turns traitor", New traitor]
+    title: "{traitor} is now a traitor."
+    if: "traitors contains {traitor}"
+  - {event: byzantine.lied, label: "{traitor} lies", title: "{traitor} lies to {to}."}
+  - {event: byzantine.ordered, label: "Order: {value}", title: ["{commander} has to send the order '{value}' to everyone.", "The order is {value}."]}
+  - {event: byzantine.defaulted, label: Message missing, title: "{general} is missing a message, so it uses retreat."}
   - {event: byzantine.decided, label: "{general}: {value}"}
-  - {event: byzantine.requested, label: ["Request {request}", Request], headline: "The client sends request {request} to {primary}."}
-  - {event: byzantine.retried, label: Client retries, headline: The client times out and asks every replica.}
-  - {event: byzantine.executed, label: ["{replica} finishes #{number}", Executed], headline: "{replica} finishes processing {request} at number {number}."}
-  - {event: byzantine.accepted, label: Result accepted, headline: "The client accepts result {result} for {request}."}
-  - {event: byzantine.view_change, label: "{replica} wants view {view}", headline: "{replica} asks for view {view}, whose primary is {primary}."}
-  - {event: byzantine.new_view, label: "View {view}", headline: "{primary} starts view {view}."}
+  - {event: byzantine.requested, label: ["Request {request}", Request], title: "The client sends request {request} to {primary}."}
+  - event: byzantine.retried
+    label: Client retries
+    title: The client times out and asks every replica.
+    causes:
+      - {after: byzantine.requested}
+  - event: byzantine.executed
+    tell: never
+    label: ["{replica} finishes #{number}", Executed]
+    title: "{replica} finishes processing {request} at number {number}."
+  - {event: byzantine.accepted, label: Result accepted, title: "The client accepts result {result} for {request}."}
+  - event: byzantine.view_change
+    label: "{replica} wants view {view}"
+    title: "{replica} asks for view {view}, whose primary is {primary}."
+    if: "{replica}.view = {view}"
+    causes:
+      - {after: byzantine.retried}
+  - {event: byzantine.new_view, label: "View {view}", title: "{primary} starts view {view}.", if: "{primary}.view = {view}"}
   - {event: byzantine.planned, label: "{traitor} will lie"}
-sentences:
-  - {events: byzantine.turned, if: "traitors contains {traitor}"}
-  - {events: byzantine.view_change, if: "{replica}.view = {view}"}
-  - {events: byzantine.new_view, if: "{primary}.view = {view}"}
-causes:
-  - {events: byzantine.retried, after: byzantine.requested}
-  - {events: byzantine.view_change, after: byzantine.retried}
+  - {event: byzantine.pre_prepared, tell: never}
+  - {event: byzantine.committed, tell: never}
+  - {event: network.lost, tell: never}
 servers-label: Nodes
-routine: [byzantine.pre_prepared, byzantine.prepared, byzantine.committed, byzantine.executed, network.lost]
 situations:
   - id: agreement
     after: [byzantine.decided, byzantine.heard]
@@ -514,14 +508,14 @@ situations:
     times: 1
     since: byzantine.ordered
     label: Agreement
-    headline: All the loyal lieutenants have decided on {value}.
+    say: All the loyal lieutenants have decided on {value}.
     why: Each one took a majority vote over the order that it received and the others' reports.
   - id: traitor-commands
     after: byzantine.ordered
     if: traitors contains {commander}
     tone: trouble
     label: "Order: {value}"
-    headline: The commander, {commander}, is a traitor.
+    say: The commander, {commander}, is a traitor.
     why: It can give each lieutenant a different order, but the loyal ones must still agree.
   - id: conflict
     after: byzantine.heard
@@ -530,14 +524,14 @@ situations:
     since: byzantine.ordered
     tone: trouble
     label: Conflicting reports
-    headline: "{general} has conflicting versions of the order."
+    say: "{general} has conflicting versions of the order."
     why: It cannot tell who is lying, so it relies on a majority vote.
   - id: reports
     after: byzantine.relayed
     while: messages != none and count(*.decision != none) = 0
     since: byzantine.ordered
     label: Reports begin
-    headline: The lieutenants report to each other what they heard.
+    say: The lieutenants report to each other what they heard.
     why: The commander could be a traitor, so its order alone is not enough.
   - id: equivocation
     after: byzantine.pre_prepared
@@ -547,27 +541,27 @@ situations:
     since: byzantine.new_view
     tone: trouble
     label: Conflicting proposals
-    headline: Replicas now hold different requests at number {number}.
+    say: Replicas now hold different requests at number {number}.
     why: A faulty primary can tell each backup something different. This is called equivocation.
   - id: diverged
     after: byzantine.executed
     if: same(*.phase.{number}) and not same(*.request.{number}) and count(*.view > 0) = 0
     tone: trouble
     label: Replicas diverge
-    headline: Replicas have executed different requests at number {number}.
+    say: Replicas have executed different requests at number {number}.
   - id: false-reply
     after: byzantine.lied
     if: event.kind = reply
     tone: trouble
     label: "{traitor} lies"
-    headline: The traitor {traitor} has made up a result for the client.
+    say: The traitor {traitor} has made up a result for the client.
     why: A single reply proves nothing, so a correct client waits for f + 1 that match.
   - id: false-view
     after: byzantine.lied
     if: event.number > 0
     tone: trouble
     label: "{traitor} lies"
-    headline: "{traitor} lies in its new view: it proposes {value} at number {number}."
+    say: "{traitor} lies in its new view: it proposes {value} at number {number}."
     why: A correct backup checks the proposals against the attached view changes.
   - id: gap
     after: byzantine.committed
@@ -576,21 +570,21 @@ situations:
     since: byzantine.requested
     tone: trouble
     label: "{replica} has a gap"
-    headline: "{replica} has committed {request} but cannot execute it yet."
+    say: "{replica} has committed {request} but cannot execute it yet."
     why: Requests execute in order, and it has not committed an earlier number.
   - id: no-quorum
     after: [server.crashed, byzantine.retried]
     while: flaws = none and (quorum = 3 and count(*.role != down) < 3 or quorum = 4 and count(*.role != down) < 4 or quorum = 5 and count(*.role != down) < 5)
     tone: trouble
     label: No quorum
-    headline: Too few replicas are running to form a quorum.
+    say: Too few replicas are running to form a quorum.
     why: PBFT needs <quorum> replicas to commit a new request.
   - id: changing-view
     after: byzantine.view_change
     while: count(*.role = changing) >= 2 and {primary}.role = changing
     tone: trouble
     label: View change
-    headline: Replicas are voting to replace the primary.
+    say: Replicas are voting to replace the primary.
     why: A new primary needs view change messages from <quorum> replicas.
   - id: service-resumes
     after: byzantine.accepted
@@ -598,14 +592,14 @@ situations:
     if: count(*.role = changing) = 0 and flaws = none
     tone: recovery
     label: Service resumes
-    headline: The view change is over, and requests complete again.
+    say: The view change is over, and requests complete again.
   - id: reply-phase
     after: byzantine.executed
     per: number
     while: completed < {number} and messages != none and flaws = none
     since: byzantine.view_change
     label: Execute
-    headline: Number {number} is committed, so replicas can execute it.
+    say: Number {number} is committed, so replicas can execute it.
     why: The client accepts a result once the matching replies outnumber the possible traitors.
   - id: commit-phase
     after: byzantine.prepared
@@ -613,7 +607,7 @@ situations:
     while: count(*.phase.{number} = executed) = 0 and messages != none and (flaws = none or flaws = one-reply)
     since: byzantine.view_change
     label: Commit
-    headline: "Commit phase: replicas confirm that number {number} is prepared."
+    say: "Commit phase: replicas confirm that number {number} is prepared."
     why: Each waits for <quorum> matching commits, so that the order survives a view change.
   - id: prepare-phase
     after: byzantine.pre_prepared
@@ -621,5 +615,5 @@ situations:
     while: count(*.phase.{number} = prepared) = 0 and count(*.phase.{number} = committed) = 0 and count(*.phase.{number} = executed) = 0 and messages != none
     since: byzantine.view_change
     label: Prepare
-    headline: "Prepare phase: backups compare proposals for number {number}."
+    say: "Prepare phase: backups compare proposals for number {number}."
     why: A replica is prepared once a quorum agrees on the request at that number.

@@ -6,16 +6,13 @@ scenarios:
     settings: [mode, read-quorum, write-quorum]
     panels: [cluster, history]
     rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
-    opens: C1.answer = ok and messages = none
-    moments: [server.crashed, {at: partial-write, label: x=2}, {at: server.restarted, label: S3 up}, {at: server.crashed, label: S1 down}, newest-wins]
-    result: S3 was stale, but C2 still read 2, because S2 was in both quorums.
-    try: Crash S2 and read. Then set the read quorum to 1, and read again.
     script: |
       topic cap
       clients 2
       mode quorum
       write C1 x=1
       run 50 ms
+      note "Three servers store x on disk. Every read or write waits for a quorum, here any two of them, and a read takes the newest value. S3 is about to miss a write." auto
       crash S3
       write C1 x=2
       run 50 ms
@@ -24,6 +21,7 @@ scenarios:
       read C2 x
       run until overall.open = 0
       expect C2.answer = 2 and S3.kv.x = 1
+      note "S3 was stale, but C2 still read 2, because S2 was in both quorums."  # TRY Crash S2 and read. Then set the read quorum to 1, and read again.
   - name: A read during a write
     id: a-read-during-a-write
     description: One client writes while another reads. The read may return either value, and the history stays linearizable.
@@ -31,10 +29,6 @@ scenarios:
     settings: [mode, read-quorum, write-quorum]
     panels: [cluster, history]
     rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
-    opens: time >= 300 ms
-    moments: [cap.asked, {at: cap.written_back, label: C1 finds x=1}, {at: cap.answered, label: x=2 written}, {at: cap.answered, label: Read returns 1}]
-    result: The read overlapped the write, so returning the old value is linearizable.
-    try: Read again. Now that the write has finished, the result must be 2.
     script: |
       topic cap
       clients 2
@@ -43,10 +37,12 @@ scenarios:
       read C2 x
       run 150 ms
       write C2 x=2
+      note "One client writes while another reads. The read may return either value, and the history stays linearizable." auto
       run 10 ms
       read C1 x
       run until overall.open = 0
       expect C1.answer = 1 and linearizable = yes
+      note "The read overlapped the write, so returning the old value is linearizable."  # TRY Read again. Now that the write has finished, the result must be 2.
   - name: Partition in a CP system
     id: partition-in-a-cp-system
     description: The client on the minority side times out, while the majority side keeps working.
@@ -55,21 +51,19 @@ scenarios:
     settings: [mode, read-quorum, write-quorum]
     panels: [cluster, history]
     rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
-    opens: C2.answer = ok and messages = none
-    moments: [network.partitioned, cap.asked, {at: cap.answered, label: Majority succeeds}, no-quorum]
-    result: The store stayed consistent, but was unavailable on the minority side.
-    try: Heal the network, and then read with C1.
     script: |
       topic cap
       clients 2
       timeout 100 ms
       write C2 x=1
       settle
+      note "The client on the minority side times out, while the majority side keeps working." auto
       partition S1 | S2 S3
       write C1 x=2
       write C2 x=3
       run until overall.open = 0
       expect C1.answer = unavailable and C2.answer = ok and linearizable = yes
+      note "The store stayed consistent, but was unavailable on the minority side."  # TRY Heal the network, and then read with C1.
   - name: Partition in an AP system
     id: partition-in-an-ap-system
     description: Both sides accept writes and diverge. When the network heals, one write overwrites the other.
@@ -78,14 +72,12 @@ scenarios:
     settings: [mode, conflict, sync]
     panels: [cluster, history]
     rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation, Anti-entropy]
-    moments: [network.partitioned, diverged, network.healed, lost-write]
-    result: Both sides stayed available, but C1's acknowledged write was lost.
-    try: Choose Keep siblings. Then partition, write on both sides, and heal.
     script: |
       topic cap
       clients 2
       mode local
       sync 100 ms
+      note "Both sides accept writes and diverge. When the network heals, one write overwrites the other." auto
       partition S1 | S2 S3
       write C1 x=1
       run 10 ms
@@ -97,6 +89,7 @@ scenarios:
       heal
       run until count(S*.kv.x = 2) = 3
       expect lost = 1 and unavailable = 0
+      note "Both sides stayed available, but C1's acknowledged write was lost."  # TRY Choose Keep siblings. Then partition, write on both sides, and heal.
   - name: Hinted handoff
     id: hinted-handoff
     description: While S3 is down, S4 stores the writes meant for S3 as hints. S4 hands them off when S3 restarts.
@@ -105,10 +98,6 @@ scenarios:
     settings: [handoff, write-quorum]
     panels: [cluster, history]
     rules: [Client starts an operation, Server handles a request, Client finishes an operation, Hinted handoff]
-    opens: C1.answer = ok and messages = none
-    moments: [server.crashed, cap.hint_stored, server.restarted, {at: cap.merged, label: S3 catches up}]
-    result: S4 held x=2 while S3 was down, and handed it off when S3 returned.
-    try: Turn off hinted handoff. Then crash S3, write, and restart it.
     script: |
       topic cap
       servers 4
@@ -119,12 +108,14 @@ scenarios:
       repair targeted
       write C1 x=1
       run 50 ms
+      note "While S3 is down, S4 stores the writes meant for S3 as hints. S4 hands them off when S3 restarts." auto
       crash S3
       write C1 x=2
       run 60 ms
       restart S3
       run until S3.kv.x = 2
       expect hints = 0
+      note "S4 held x=2 while S3 was down, and handed it off when S3 returned."  # TRY Turn off hinted handoff. Then crash S3, write, and restart it.
   - name: Clock skew
     id: clock-skew
     description: C1 takes its timestamps from S1, whose clock is fast, so an earlier write wins over a later one.
@@ -133,14 +124,12 @@ scenarios:
     settings: [mode, conflict]
     panels: [cluster, history]
     rules: [Client starts an operation, Client chooses a version, Server handles a request, Client finishes an operation]
-    moments: [{at: cap.answered, label: price=10 written}, {at: cap.older, label: price=12 ignored}, lost-write, cap.stale_read]
-    result: The later write lost, because S1's fast clock gave price=10 a higher timestamp.
-    try: Choose Keep siblings, write price=12 again, and read.
     script: |
       topic cap
       clients 2
       mode quorum
       offset S1 500 ms
+      note "C1 takes its timestamps from S1, whose clock is fast, so an earlier write wins over a later one." auto
       write C1 price=10
       settle
       write C2 price=12
@@ -148,6 +137,7 @@ scenarios:
       read C2 price
       run until overall.open = 0
       expect C2.answer = 10 and lost = 1
+      note "The later write lost, because S1's fast clock gave price=10 a higher timestamp."  # TRY Choose Keep siblings, write price=12 again, and read.
 actions:
   - verb: write
     label: Write
@@ -339,27 +329,34 @@ rules:
         events: [cap.behind_token]
         values: "from {server}"
       - text: "else: add its version to the token"
-milestones:
-  - {event: cap.asked, with: value, label: ["{client} writes {key}={value}", "{client} writes"], headline: ["{client} starts to write {key}={value}.", "{client} starts a write."]}
-  - {event: cap.asked, label: ["{client} reads {key}", "{client} reads"]}
+events:
+  - event: cap.asked
+    label: ["{client} reads {key}", "{client} reads"]
+    cases:
+      - {with: value, label: ["{client} writes {key}={value}", "{client} writes"], title: ["{client} starts to write {key}={value}.", "{client} starts a write."]}
   - {event: cap.answered, label: "{client} finishes"}
-  - {event: cap.unavailable, label: "{client} times out"}
+  - event: cap.unavailable
+    label: "{client} times out"
+    causes:
+      - {after: cap.asked}
   - {event: cap.stale_read, label: Stale read}
-  - {event: cap.not_linearizable, label: Not linearizable, headline: The history is no longer linearizable.}
+  - {event: cap.not_linearizable, label: Not linearizable, title: The history is no longer linearizable.}
   - {event: cap.merged, label: "{server} merges"}
   - {event: cap.handed_over, label: "Handoff to {other}"}
-  - {event: cap.undecided, label: Verdict unknown, headline: Linearizability is now unknown.}
-  - {event: cap.fault_started, label: Fault begins}
-  - {event: cap.fault_stopped, label: Fault ends}
-  - {event: cap.hint_stored, label: "Hint for {other}", headline: "{server} stores a hint for {other}."}
-  - {event: cap.repair_stored, label: Read repair, headline: "{server} applies a read repair."}
+  - {event: cap.undecided, label: Verdict unknown, title: Linearizability is now unknown.}
+  - event: cap.fault_started
+    label: Fault begins
+    causes:
+      - {after: []}
+  - event: cap.fault_stopped
+    label: Fault ends
+    causes:
+      - {after: cap.fault_started}
+  - {event: cap.hint_stored, label: "Hint for {other}", title: "{server} stores a hint for {other}."}
+  - {event: cap.repair_stored, label: Read repair, title: "{server} applies a read repair."}
   - {event: cap.behind_token, label: Response rejected}
 messages:
   - {kind: read, name: query}
-causes:
-  - {events: cap.unavailable, after: cap.asked}
-  - {events: cap.fault_stopped, after: cap.fault_started}
-  - {events: cap.fault_started}
 situations:
   - id: lost-write
     after: [cap.merged, cap.stored, cap.answered, cap.repair_stored]
@@ -367,7 +364,7 @@ situations:
     times: 1
     tone: trouble
     label: Write lost
-    headline: An acknowledged write has been lost.
+    say: An acknowledged write has been lost.
     why: Last write wins keeps the value with the highest timestamp, and silently discards the others.
   - id: no-quorum
     after: cap.unavailable
@@ -375,7 +372,7 @@ situations:
     if: dial.mode != local
     tone: trouble
     label: "{client} times out"
-    headline: "{client} cannot reach a quorum in time, so it gives up."
+    say: "{client} cannot reach a quorum in time, so it gives up."
     why: A store that requires a quorum is unavailable to any client that is cut off from one.
   - id: available
     after: cap.answered
@@ -384,7 +381,7 @@ situations:
     if: stale = 0
     tone: recovery
     label: Available again
-    headline: The store is available to {client} again.
+    say: The store is available to {client} again.
     why: Enough replicas responded before the timeout.
   - id: diverged
     after: cap.answered
@@ -394,23 +391,23 @@ situations:
     since: network.partitioned
     tone: trouble
     label: Replicas diverge
-    headline: The replicas now disagree about {key}.
+    say: The replicas now disagree about {key}.
     why: Each server accepts writes on its own, and no updates cross the partition.
   - id: overlap
     after: cap.written_back
     if: dial.read-quorum = majority and dial.write-quorum = majority and dial.handoff = off and flaws = none
     label: Quorums overlap
-    headline: "{client} hears from a majority, and finds {row}."
+    say: "{client} hears from a majority, and finds {row}."
     why: Any two majorities share a server. {client} writes the value back, so that no later read returns an older one.
   - id: partial-write
     after: cap.answered
     if: "{client}.answer = ok and lost = 0 and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and dial.handoff = off and flaws = none and not same(*.kv.{key})"
     label: Write succeeds
-    headline: "{client}'s write of {key}={value} succeeds before the replicas agree."
+    say: "{client}'s write of {key}={value} succeeds before the replicas agree."
     why: A majority has acknowledged it, so {client} does not wait for the rest.
   - id: newest-wins
     after: cap.answered
     if: "{client}.answer = {value} and stale = 0 and dial.read-quorum = majority and dial.conflict = last-write and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and dial.handoff = off and flaws = none and not same(*.kv.{key})"
     label: Newest wins
-    headline: "{client} reads {key}={value}, the newest value in its quorum."
+    say: "{client} reads {key}={value}, the newest value in its quorum."
     why: Any two majorities share a server, so the read cannot miss a completed write.

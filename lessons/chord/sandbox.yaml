@@ -1,4 +1,4 @@
-# How the sandbox presents Chord. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents Chord. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: A lookup
     id: a-lookup
@@ -7,18 +7,17 @@ scenarios:
     settings: [routing]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node]
-    moments: [{at: chord.lookup_started, label: Hop 1}, {at: chord.forwarded, label: Hop 2}, {at: chord.resolved, label: Hop 3}, chord.lookup_done]
-    result: Fingers skipped n14 and n43, so the lookup took 3 hops instead of 5.
-    try: Set Routing to Successors only, and look up 54 again.
     script: |
       topic chord
       servers n1 n14 n34 n43 n51 n56 n61
       stabilize-every never
       successors 1
       given n56 keys=54
+      note "A key belongs to the next node clockwise. Each node keeps shortcuts, called fingers, to the owners of the IDs 1, 2, 4, … 32 ahead. n1 looks for key 54." auto
       lookup n1 54
       run until lookup != running
       expect owner = n56 and hops = 3
+      note "Fingers skipped n14 and n43, so the lookup took 3 hops instead of 5."  # TRY Set Routing to Successors only, and look up 54 again.
   - name: Finger tables
     id: finger-tables
     description: n8 looks up key 54, as in Figure 4 of the 2003 Chord paper. Select a node to see its fingers.
@@ -26,9 +25,6 @@ scenarios:
     settings: [routing]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node]
-    moments: [{at: chord.lookup_started, label: Hop 1}, {at: chord.forwarded, label: Hop 2}, {at: chord.resolved, label: Hop 3}, chord.lookup_done]
-    result: Fingers took the query from n8 to n56 in 3 hops instead of 8.
-    try: Set Routing to Successors only, and look up 54 again.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
@@ -37,9 +33,11 @@ scenarios:
       given n32 keys=24,30
       given n38 keys=38
       given n56 keys=54
+      note "n8 looks up key 54, as in Figure 4 of the 2003 Chord paper. Select a node to see its fingers." auto
       lookup n8 54
       run until lookup != running
       expect owner = n56 and hops = 3
+      note "Fingers took the query from n8 to n56 in 3 hops instead of 8."  # TRY Set Routing to Successors only, and look up 54 again.
   - name: A ring with 3-bit IDs
     id: a-ring-with-3-bit-ids
     description: On this ring from the 2001 Chord paper, n3 looks up key 1. n6 has not joined yet.
@@ -47,9 +45,6 @@ scenarios:
     settings: [routing, stabilize-every]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node]
-    moments: [{at: chord.lookup_started, label: Hop 1}, {at: chord.resolved, label: Hop 2}, chord.lookup_done]
-    result: The query wrapped around to n0, whose successor, n1, owns key 1.
-    try: Have n6 join, and then stabilize all nodes twice. Which key moves?
     script: |
       topic chord
       servers n0 n1 n3 n6
@@ -59,9 +54,11 @@ scenarios:
       given n0 keys=6
       given n1 keys=1
       given n3 keys=2
+      note "On this ring from the 2001 Chord paper, n3 looks up key 1. n6 has not joined yet." auto
       lookup n3 1
       run until lookup != running
       expect owner = n1 and hop.1 = n0
+      note "The query wrapped around to n0, whose successor, n1, owns key 1."  # TRY Have n6 join, and then stabilize all nodes twice. Which key moves?
   - name: A node joins
     id: a-node-joins
     description: n26 joins between n21 and n32, as in Figure 7 of the 2003 paper. Periodic stabilization links it into the ring and moves key 24.
@@ -69,18 +66,17 @@ scenarios:
     settings: [stabilize-every]
     panels: [ring, pointers, arrows]
     rules: [Node n joins, Node n stabilizes, Node p notifies node n]
-    moments: [unlinked, {at: chord.keys_received, label: Key 24 moves}, stable]
-    result: Stabilization linked n26 into the ring, and only key 24 had to move.
-    try: Crash n26, and watch its neighbors repair the ring.
     script: |
       topic chord
       servers n8 n21 n26 n32 n42 n56
       stabilize-every 500 ms
       given n26 joined=no
       given n32 keys=24,30
+      note "n26 joins between n21 and n32, as in Figure 7 of the 2003 paper. Periodic stabilization links it into the ring and moves key 24." auto
       join n26 n8
       run until n26.keys = 24 and stable = yes
       expect n32.keys = 30
+      note "Stabilization linked n26 into the ring, and only key 24 had to move."  # TRY Crash n26, and watch its neighbors repair the ring.
   - name: Concurrent joins
     id: concurrent-joins
     description: Three nodes join the same gap, and all start with n50 as their successor. Several rounds of stabilization put them in order.
@@ -88,10 +84,6 @@ scenarios:
     settings: [stabilize-every]
     panels: [ring, pointers, arrows]
     rules: [Node n joins, Node n stabilizes, Node p notifies node n]
-    opens: time > 0 ms
-    moments: [unlinked, chord.new_successor, stable]
-    result: Stabilization put all three nodes in order, with no coordinator.
-    try: Crash n28, and watch its neighbors repair the ring.
     script: |
       topic chord
       servers n8 n18 n28 n38 n50
@@ -103,8 +95,11 @@ scenarios:
       join n18 n8
       join n28 n8
       join n38 n8
+      run until time > 0 ms
+      note "Three nodes join the same gap, and all start with n50 as their successor. Several rounds of stabilization put them in order." auto
       run until outside = 0 and stable = yes
       expect n18.successor = n28 and n28.successor = n38
+      note "Stabilization put all three nodes in order, with no coordinator."  # TRY Crash n28, and watch its neighbors repair the ring.
   - name: Three neighbors crash
     id: three-neighbors-crash
     description: n14, n21, and n32 crash, and n8 looks up key 30. After three timeouts, its successor list leads to the new owner, n38.
@@ -112,10 +107,6 @@ scenarios:
     settings: [successors, call-timeout]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node, A message to node x times out]
-    opens: n32.status = down
-    moments: [chord.lookup_started, chord.timed_out, chord.timed_out, chord.timed_out, chord.lookup_done]
-    result: n8's successor list led past three failed nodes to the new owner, n38.
-    try: Look up 30 again. Why are there no timeouts this time?
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
@@ -123,9 +114,11 @@ scenarios:
       crash n14
       crash n21
       crash n32
+      note "n14, n21, and n32 crash, and n8 looks up key 30. After three timeouts, its successor list leads to the new owner, n38." auto
       lookup n8 30
       run until lookup != running
       expect owner = n38
+      note "n8's successor list led past three failed nodes to the new owner, n38."  # TRY Look up 30 again. Why are there no timeouts this time?
   - name: No successor list
     id: no-successor-list
     description: With this flaw, n8 has only its fingers to fall back on when three neighbors crash. Its lookup for key 30 skips n38 and returns n42.
@@ -133,10 +126,6 @@ scenarios:
     settings: [stabilize-every]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node, A message to node x times out]
-    opens: n32.status = down
-    moments: [chord.lookup_started, chord.timed_out, chord.timed_out, chord.timed_out, chord.lookup_done]
-    result: With no successor list, n8 skipped n38 and returned the wrong owner.
-    try: Stabilize all nodes, and then look up 30 again.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
@@ -145,9 +134,11 @@ scenarios:
       crash n14
       crash n21
       crash n32
+      note "With this flaw, n8 has only its fingers to fall back on when three neighbors crash. Its lookup for key 30 skips n38 and returns n42." auto
       lookup n8 30
       run until lookup != running
       expect owner = n42 and correct-owner = n38
+      note "With no successor list, n8 skipped n38 and returned the wrong owner."  # TRY Stabilize all nodes, and then look up 30 again.
   - name: No notification
     id: no-notification
     description: With this flaw, n26 finds its successor but never notifies it. Stabilization keeps running, but no node ever points to n26.
@@ -155,9 +146,6 @@ scenarios:
     settings: [stabilize-every]
     panels: [ring, pointers, arrows]
     rules: [Node n joins, Node n stabilizes, Node p notifies node n]
-    moments: [chord.joined, {at: chord.notifying, label: No notification}, ignored]
-    result: n26 never notified n32, so no node points to n26.
-    try: Fix the flaw, and watch stabilization link n26 into the ring.
     script: |
       topic chord
       servers n8 n21 n26 n32 n42 n56
@@ -165,9 +153,11 @@ scenarios:
       given n26 joined=no
       given n32 keys=24,30
       flaw no-notify
+      note "With this flaw, n26 finds its successor but never notifies it. Stabilization keeps running, but no node ever points to n26." auto
       join n26 n8
       run 800 ms
       expect n21.successor = n32 and n32.predecessor = n21
+      note "n26 never notified n32, so no node points to n26."  # TRY Fix the flaw, and watch stabilization link n26 into the ring.
   - name: No wraparound
     id: no-wraparound
     description: With this flaw, n56 does not see that key 60 lies between itself and n1, so it forwards the query without naming n1 as the owner.
@@ -175,17 +165,16 @@ scenarios:
     settings: [routing]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node]
-    moments: [chord.lookup_started, {at: chord.forwarded, label: Hop 2}, {at: chord.wraparound_missed, label: Owner missed}]
-    result: n56 missed that 60 lies in (56, 1], so it did not name n1 as the owner.
-    try: Fix the flaw, and look up 60 again.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
       stabilize-every never
       flaw no-wraparound
+      note "With this flaw, n56 does not see that key 60 lies between itself and n1, so it forwards the query without naming n1 as the owner." auto
       lookup n8 60
       run until broken != none
       expect broken contains progress
+      note "n56 missed that 60 lies in (56, 1], so it did not name n1 as the owner."  # TRY Fix the flaw, and look up 60 again.
   - name: A finger past the key
     id: a-finger-past-the-key
     description: With this flaw, n8 forwards the query for key 34 to n42 instead of n32. The query jumps over the owner, n38.
@@ -193,17 +182,16 @@ scenarios:
     settings: [routing]
     panels: [ring, fingers, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node]
-    moments: [{at: chord.lookup_started, label: Past the key}, circling, chord.lookup_failed]
-    result: The query kept jumping past key 34, until n8 abandoned it.
-    try: Fix the flaw, look up 34 again, and compare the routes.
     script: |
       topic chord
       servers n1 n8 n14 n21 n32 n38 n42 n48 n51 n56
       stabilize-every never
       flaw overshoot
+      note "With this flaw, n8 forwards the query for key 34 to n42 instead of n32. The query jumps over the owner, n38." auto
       lookup n8 34
       run until lookup != running
       expect lookup = failed
+      note "The query kept jumping past key 34, until n8 abandoned it."  # TRY Fix the flaw, look up 34 again, and compare the routes.
   - name: Keys left behind
     id: keys-left-behind
     description: With this flaw, n32 keeps key 24 after n26 joins. A lookup correctly leads to n26, but the key is not there.
@@ -211,10 +199,6 @@ scenarios:
     settings: [stabilize-every]
     panels: [ring, pointers, arrows]
     rules: [Node n joins, Node n stabilizes, Node p notifies node n]
-    opens: n26.status = member
-    moments: [{at: chord.keys_kept, label: n32 keeps key 24}, chord.new_successor, chord.lookup_done]
-    result: The lookup reached n26, but key 24 is still at n32.
-    try: Fix the flaw, and stabilize all nodes to move the key.
     script: |
       topic chord
       servers n8 n21 n26 n32 n42 n56
@@ -224,6 +208,7 @@ scenarios:
       flaw unmoved-keys
       join n26 n8
       settle
+      note "With this flaw, n32 keeps key 24 after n26 joins. A lookup correctly leads to n26, but the key is not there." auto
       stabilize n26
       settle
       stabilize n21
@@ -232,6 +217,7 @@ scenarios:
       lookup n8 24
       run until lookup != running
       expect owner = n26 and found = no
+      note "The lookup reached n26, but key 24 is still at n32."  # TRY Fix the flaw, and stabilize all nodes to move the key.
 actions:
   - verb: lookup
     label: Look up a key
@@ -407,29 +393,32 @@ rules:
       - text: "    a listed successor, or a finger"
         events: [chord.failed_over]
       - text: "route any waiting queries again"
-milestones:
+events:
   - {event: chord.lookup_started, label: "Lookup of {key}"}
-  - {event: chord.lookup_done, with: correct, label: Wrong owner, headline: "The lookup for key {key} wrongly returns {owner}."}
-  - {event: chord.lookup_done, label: "Key {key} → {owner}", headline: "{node}'s lookup for key {key} returns {owner}."}
-  - {event: chord.lookup_failed, label: Lookup fails, headline: "The lookup for {key} fails at {node}."}
-  - {event: chord.joining, label: "{node} asks to join"}
-  - {event: chord.joined, label: "{node} joins"}
-  - {event: chord.new_successor, label: "{node} → {successor}"}
-  - {event: chord.timed_out, label: "{other} suspected", headline: "{node} assumes that {other} has failed."}
+  - event: chord.lookup_done
+    label: "Key {key} → {owner}"
+    title: "{node}'s lookup for key {key} returns {owner}."
+    if: "owner = {owner}"
+    cases:
+      - {with: correct, label: Wrong owner, title: "The lookup for key {key} wrongly returns {owner}.", if: "owner = {owner}"}
+  - event: chord.lookup_failed
+    label: Lookup fails
+    title: "The lookup for {key} fails at {node}."
+    causes:
+      - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+  - {event: chord.joining, label: "{node} asks to join", if: "{node}.status = joining or {node}.status = member"}
+  - {event: chord.joined, label: "{node} joins", if: "{node}.successor = {successor}"}
+  - {event: chord.new_successor, label: "{node} → {successor}", if: "{node}.successor = {successor}"}
+  - event: chord.timed_out
+    label: "{other} suspected"
+    title: "{node} assumes that {other} has failed."
+    causes:
+      - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
   - {event: chord.all_stabilizing, label: Stabilize}
-  - {event: chord.all_fixing_fingers, label: Fix fingers, headline: Every running member refreshes its fingers.}
-  - {event: chord.split, label: "{count} rings"}
-  - {event: chord.merged, label: One ring}
-  - {event: chord.manual_stabilize, label: "{node} stabilizes", headline: "{node} asks {successor} for its predecessor."}
-sentences:
-  - {events: chord.joining, if: "{node}.status = joining or {node}.status = member"}
-  - {events: chord.joined, if: "{node}.successor = {successor}"}
-  - {events: chord.new_successor, if: "{node}.successor = {successor}"}
-  - {events: chord.split, if: "rings = {count}"}
-  - {events: chord.merged, if: "rings = 1"}
-  - {events: chord.lookup_done, if: "owner = {owner}"}
-causes:
-  - {events: [chord.timed_out, chord.lookup_failed], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+  - {event: chord.all_fixing_fingers, label: Fix fingers, title: Every running member refreshes its fingers.}
+  - {event: chord.split, label: "{count} rings", if: "rings = {count}"}
+  - {event: chord.merged, label: One ring, if: rings = 1}
+  - {event: chord.manual_stabilize, label: "{node} stabilizes", title: "{node} asks {successor} for its predecessor."}
 servers-label: Nodes
 messages:
   - {kind: find, name: query}
@@ -439,13 +428,13 @@ situations:
     while: stable = yes and lookup != running and flaws = none
     tone: recovery
     label: Ring is stable
-    headline: Every successor and predecessor is now correct.
+    say: Every successor and predecessor is now correct.
     why: Lookups need only correct successors. Stale fingers just make them slower.
   - id: unlinked
     after: chord.joined
     while: stable = no and lookup != running and flaws = none
     label: "{node} joins"
-    headline: After a join, some pointers are out of date.
+    say: After a join, some pointers are out of date.
     why: "Stabilization fixes them: each node asks its successor whether another node has come between them."
   - id: broken-ring
     after: server.crashed
@@ -453,13 +442,13 @@ situations:
     while: stable = no and {server}.status = down and lookup != running and flaws = none
     tone: trouble
     label: "{server} crashes"
-    headline: The crash of {server} leaves a gap in the ring.
+    say: The crash of {server} leaves a gap in the ring.
     why: When a message times out, the sender falls back on the next node that it knows.
   - id: failover
     after: chord.failed_over
     if: flaws = none and lookup = running and {node}.successor = {next} and {node}.successor != {node}
     label: "{failed} suspected"
-    headline: "{node} replaces {failed} with {next} as its successor."
+    say: "{node} replaces {failed} with {next} as its successor."
     why: A node falls back on the next entry in its successor list, or on a finger if the list is empty.
   - id: circling
     after: chord.forwarded
@@ -468,7 +457,7 @@ situations:
     since: chord.lookup_started
     tone: trouble
     label: Going in circles
-    headline: The query for {key} passes through {node} a second time.
+    say: The query for {key} passes through {node} a second time.
     why: It has gone around the ring without identifying the key's owner.
   - id: ignored
     after: chord.notifying
@@ -476,17 +465,17 @@ situations:
     times: 4
     tone: trouble
     label: Still unlinked
-    headline: Stabilization keeps running, but the pointers stay wrong.
+    say: Stabilization keeps running, but the pointers stay wrong.
     why: Without notifications, no node learns of a new predecessor.
   - id: hop
     after: chord.forwarded
     if: dial.routing = fingers and flaws = none and lookup = running
     label: Hop to {next}
-    headline: "{node} forwards the query for key {key} to {next}."
+    say: "{node} forwards the query for key {key} to {next}."
     why: "{next} is its farthest finger before {key}. A finger past the key might skip the owner."
   - id: owner-found
     after: chord.resolved
     if: flaws = none and lookup = running and stable = yes
     label: Owner found
-    headline: "{node} sees that its successor, {next}, owns key {key}."
+    say: "{node} sees that its successor, {next}, owns key {key}."
     why: A node's successor is the next node clockwise, which owns every key in between.

@@ -6,12 +6,10 @@ scenarios:
     settings: [servers]
     panels: [events, lamport]
     rules: [Local event, Send a message, Receive a message]
-    moments: [clocks.event, clocks.sent, {at: clocks.received, label: B jumps to 4}, {at: clocks.sent, label: B replies}, {at: clocks.received, label: A jumps to 6}]
-    result: Each clock advanced past the timestamp it received, so causes come first.
-    try: Add three local events at B, and then send a message from B to A.
     script: |
       topic clocks
       servers A B
+      note "A and B share no clock, but must order each cause before its effects. Each stamps its events and messages with a counter, called a Lamport clock." auto
       event A
       event B
       event A
@@ -20,6 +18,7 @@ scenarios:
       send B A
       run until messages = none
       expect lamport.B-2 = 4 and A.lamport = 6
+      note "Each clock advanced past the timestamp it received, so causes come first."  # TRY Add three local events at B, and then send a message from B to A.
   - name: Messages between three processes
     id: messages-between-three-processes
     description: Each event has a Lamport timestamp and a vector timestamp. Two events are concurrent if each vector is ahead in some entry.
@@ -27,12 +26,10 @@ scenarios:
     settings: [servers]
     panels: [events, lamport, vector]
     rules: [Local event, Send a message, Receive a message]
-    moments: [clocks.event, concurrent, clocks.received, clocks.received, clocks.broadcast]
-    result: Only the vectors show that A-2 [2 0 0] and C-1 [0 0 1] are concurrent.
-    try: Point at C-1 to see which events are concurrent with it.
     script: |
       topic clocks
       servers A B C
+      note "Each event has a Lamport timestamp and a vector timestamp. Two events are concurrent if each vector is ahead in some entry." auto
       event A
       send A B
       event C
@@ -42,6 +39,7 @@ scenarios:
       broadcast C
       run until messages = none
       expect order.A-2.C-1 = concurrent and vector.A-2 = 2 0 0 and vector.C-1 = 0 0 1
+      note "Only the vectors show that A-2 [2 0 0] and C-1 [0 0 1] are concurrent."  # TRY Point at C-1 to see which events are concurrent with it.
   - name: Reply before question
     id: reply-before-question
     description: Ben's reply reaches Cleo before Ann's question does.
@@ -49,20 +47,19 @@ scenarios:
     settings: [order]
     panels: [events, lamport]
     rules: [Send a message, Receive a message]
-    moments: [{at: clocks.broadcast, label: Ann asks}, {at: clocks.broadcast, label: Ben replies}, {at: clocks.received, label: Reply arrives}, late]
-    result: Cleo saw the reply before the question. Timestamps alone do not prevent it.
-    try: Open the scenario “Causal delivery” to see how Cleo can wait for the question.
     script: |
       topic clocks
       servers Ann Ben Cleo
       label Ann-1 "question"
       label Ben-2 "reply"
+      note "Ben's reply reaches Cleo before Ann's question does." auto
       broadcast Ann
       deliver event Ann->Ben
       broadcast Ben
       deliver event Ben->Cleo
       run until messages = none
       expect order.Ben-2.Cleo-1 = before and late.Cleo-2 = yes
+      note "Cleo saw the reply before the question. Timestamps alone do not prevent it."  # TRY Open the scenario “Causal delivery” to see how Cleo can wait for the question.
   - name: Causal delivery
     id: causal-delivery
     description: Cleo holds back Ben's reply until Ann's question has arrived.
@@ -70,21 +67,20 @@ scenarios:
     settings: [order]
     panels: [events, vector]
     rules: [Send a message, Receive a message, Causal delivery]
-    moments: [{at: clocks.broadcast, label: Ann asks}, {at: clocks.broadcast, label: Ben replies}, clocks.held, released]
-    result: The reply reached Cleo first, but she delivered it after the question.
-    try: Step back to “Cleo holds back”, and drop Ann's message to Cleo.
     script: |
       topic clocks
       servers Ann Ben Cleo
       order causal
       label Ann-1 "question"
       label Ben-2 "reply"
+      note "Cleo holds back Ben's reply until Ann's question has arrived." auto
       broadcast Ann
       deliver event Ann->Ben
       broadcast Ben
       deliver event Ben->Cleo
       run until messages = none
       expect vector.Cleo-1 = 1 0 0 and vector.Cleo-2 = 1 1 0
+      note "The reply reached Cleo first, but she delivered it after the question."  # TRY Step back to “Cleo holds back”, and drop Ann's message to Cleo.
   - name: Clock skew
     id: clock-skew
     description: A hybrid clock combines physical time with a counter. A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead.
@@ -92,13 +88,11 @@ scenarios:
     settings: [drift]
     panels: [events, hybrid, physical]
     rules: ["Hybrid clock, at every event"]
-    moments: [clocks.sent, {at: clocks.received, label: B jumps ahead}, {at: clocks.event, label: Counter advances}, clocks.received]
-    result: Hybrid timestamps follow causality, although the clocks are 50 ms apart.
-    try: Set B's clock to 200 ms and add an event there. The counter returns to 0.
     script: |
       topic clocks
       servers A B
       given A clock=50
+      note "A hybrid clock combines physical time with a counter. A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead." auto
       event B
       send A B
       settle
@@ -106,6 +100,7 @@ scenarios:
       send B A
       run until messages = none
       expect hybrid.B-2 > hybrid.A-1 and hybrid.A-2 > hybrid.B-4
+      note "Hybrid timestamps follow causality, although the clocks are 50 ms apart."  # TRY Set B's clock to 200 ms and add an event there. The counter returns to 0.
   - name: Inconsistent cut
     id: inconsistent-cut
     description: A cut divides each process's events into past and future. This one includes a payment's receive event but not its send event.
@@ -113,18 +108,17 @@ scenarios:
     settings: [servers]
     panels: [events, lamport]
     rules: [Send a message, Receive a message, Check a cut]
-    moments: [clocks.sent, clocks.received, clocks.cut_inconsistent]
-    result: In this cut, the shop has received $10 that the bank has not sent.
-    try: Include only the send. Can a consistent cut leave a message in transit?
     script: |
       topic clocks
       servers Bank Shop
       label Bank-1 "sends $10"
       label Shop-1 "receives $10"
+      note "A cut divides each process's events into past and future. This one includes a payment's receive event but not its send event." auto
       send Bank Shop
       settle
       snapshot Bank=0 Shop=1
       expect snapshot = inconsistent
+      note "In this cut, the shop has received $10 that the bank has not sent."  # TRY Include only the send. Can a consistent cut leave a message in transit?
 actions:
   - verb: event
     label: Add a local event
@@ -219,17 +213,16 @@ rules:
         events: [clocks.cut_inconsistent]
       - text: "else: consistent"
         events: [clocks.cut_consistent]
-milestones:
+events:
   - {event: clocks.event, label: "Event at {process}"}
   - {event: clocks.sent, label: "{sender} sends"}
-  - {event: clocks.broadcast, label: "{sender} broadcasts", headline: "{sender} broadcasts a message."}
-  - {event: clocks.received, label: "{process} receives"}
-  - {event: clocks.held, label: "{process} holds back", headline: "{process} holds back the message from {sender}."}
+  - {event: clocks.broadcast, label: "{sender} broadcasts", title: "{sender} broadcasts a message."}
+  - {event: clocks.received, tell: never, label: "{process} receives"}
+  - {event: clocks.held, tell: never, label: "{process} holds back", title: "{process} holds back the message from {sender}."}
   - {event: clocks.clock_set, label: Clock set}
   - {event: clocks.cut_consistent, label: Consistent cut}
   - {event: clocks.cut_inconsistent, label: Inconsistent cut}
 servers-label: Processes
-routine: [clocks.received, clocks.held]
 situations:
   - id: released
     after: clocks.received
@@ -238,7 +231,7 @@ situations:
     if: "{process}.held = none"
     tone: recovery
     label: Message released
-    headline: "{process} now delivers everything that was held back."
+    say: "{process} now delivers everything that was held back."
     why: The missing message has arrived, so the messages can be delivered in causal order.
   - id: waiting
     after: clocks.held
@@ -246,62 +239,62 @@ situations:
     if: flaws = none
     tone: trouble
     label: "{process} holds back"
-    headline: "{process} holds back {sender}'s message, which arrived too early."
+    say: "{process} holds back {sender}'s message, which arrived too early."
     why: Its vector timestamp counts a broadcast that {process} has not delivered yet.
   - id: late
     after: clocks.received
     if: late.{process}-{number} = yes and flaws = none
     tone: trouble
     label: Out of order
-    headline: "{sender}'s message reaches {process} out of causal order."
+    say: "{sender}'s message reaches {process} out of causal order."
     why: "{process} has already received a message that depends on it."
   - id: causal-send
     after: clocks.broadcast
     if: dial.order = causal and flaws = none
     label: "{sender} broadcasts"
-    headline: "{sender} broadcasts a message with a vector timestamp."
+    say: "{sender} broadcasts a message with a vector timestamp."
     why: The vector counts the broadcasts that {sender} has sent or delivered.
   - id: causal-receive
     after: clocks.received
     if: dial.order = causal and flaws = none
     label: "{process} delivers"
-    headline: "{process} delivers {sender}'s message."
+    say: "{process} delivers {sender}'s message."
     why: A broadcast waits only if one of its causes has not been delivered.
   - id: hybrid-receive
     after: clocks.received
     if: not same(*.clock) and flaws = none
     label: "{process} receives"
-    headline: "{process}'s hybrid clock moves past the timestamp from {sender}."
+    say: "{process}'s hybrid clock moves past the timestamp from {sender}."
     why: "It takes the latest of three times: its own, the message's, and its physical clock's."
   - id: hybrid-send
     after: [clocks.sent, clocks.broadcast]
     times: 1
     if: not same(*.clock) and flaws = none
     label: "{sender} sends"
-    headline: "{sender} sends a message with its hybrid timestamp."
+    say: "{sender} sends a message with its hybrid timestamp."
     why: The physical clocks disagree, so they cannot be trusted to order events.
   - id: hybrid-event
     after: clocks.event
     if: not same(*.clock) and flaws = none
     label: Event at {process}
-    headline: A local event advances {process}'s hybrid clock.
+    say: A local event advances {process}'s hybrid clock.
     why: It follows the physical clock if that is ahead. Otherwise, only its counter increases.
   - id: concurrent
     after: clocks.event
     if: event.number = 1 and dial.order = none and count(lamport.* > 0) >= 2 and flaws = none
     label: Concurrent event
-    headline: "{process}'s first event is concurrent with every other event so far."
+    say: "{process}'s first event is concurrent with every other event so far."
     why: No message connects them, so their Lamport timestamps do not show which came first.
   - id: receive
     after: clocks.received
     if: flaws = none
     label: "{process} receives"
-    headline: "{process} receives timestamp {sent} and advances to {lamport}."
+    say: "{process} receives timestamp {sent} and advances to {lamport}."
     why: A Lamport clock takes the larger of its own value and the message's, and adds 1.
   - id: tick
     after: clocks.event
     times: 1
     if: not flaws contains wall-clock-order and dial.order = none and same(*.clock)
     label: Event at {process}
-    headline: "{process}'s Lamport clock counts events, not seconds."
+    say: "{process}'s Lamport clock counts events, not seconds."
     why: A process adds 1 to its clock at every event, including each send.

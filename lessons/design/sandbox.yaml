@@ -6,10 +6,6 @@ scenarios:
     settings: [users.arrivals, keys, zipf]
     panels: [system, goodput]
     rules: [A request arrives, A service calls other parts]
-    opens: time >= 1 s
-    moments: [over-capacity, blocked, long-line]
-    result: Requests pile up at the web servers, but the database is the bottleneck.
-    try: Select + between web and db, and insert a cache.
     script: |
       topic design
       part users clients arrivals=25
@@ -19,8 +15,11 @@ scenarios:
       arrow users->lb
       arrow lb->web
       arrow web->db
-      run 40 s
+      run 1 s
+      note "Three web servers share one database. Select + on an arrow to insert a part." auto
+      run 39 s
       expect bottleneck = db and queue.web > 100
+      note "Requests pile up at the web servers, but the database is the bottleneck."  # TRY Select + between web and db, and insert a cache.
   - name: A lost cache server
     id: a-lost-cache-server
     description: One of three cache servers is down for 5 s. The database handles 20 requests per second, and a miss gets three attempts of 500 ms each.
@@ -28,10 +27,6 @@ scenarios:
     settings: [users.arrivals, db.queue, mem->db.attempts]
     panels: [system, goodput]
     rules: [A request arrives, Looking up a key, An attempt times out, An attempt fails, A server crashes, Remapping keys]
-    opens: time >= 8 s
-    moments: [misses-overload, retry-storm, cache-stays-cold, refilling, recovered]
-    result: The outage outlasted the crash, and ended only when the database limited its queue.
-    try: Rewind to before the crash, and limit the database queue there.
     script: |
       topic design
       keys 600
@@ -45,7 +40,9 @@ scenarios:
       arrow lb->web
       arrow web->mem
       arrow mem->db timeout=500ms attempts=3
-      run 10 s
+      run 8 s
+      note "One of three cache servers is down for 5 s. The database handles 20 requests per second, and a miss gets three attempts of 500 ms each." auto
+      run 2 s
       crash mem2
       run 5 s
       restart mem2
@@ -54,6 +51,7 @@ scenarios:
       queue db 4
       run 26 s
       expect goodput.rate > 50
+      note "The outage outlasted the crash, and ended only when the database limited its queue."  # TRY Rewind to before the crash, and limit the database queue there.
   - name: A checkout with a queue
     id: a-checkout-with-a-queue
     description: Each checkout checks the stock and queues an email. The mailer is down for 10 s.
@@ -61,10 +59,6 @@ scenarios:
     settings: [users.arrivals, outbox.limit, mailer.workers]
     panels: [system, goodput]
     rules: [A service calls other parts, A queue gets a message, A queue delivers a message, A server crashes]
-    opens: time >= 2 s
-    moments: [backlog, server.restarted, drained]
-    result: No checkout failed, because the queue held the emails until the mailer returned.
-    try: Crash stock1 instead. Why does the queue not help?
     script: |
       topic design
       part users clients arrivals=20
@@ -76,13 +70,16 @@ scenarios:
       arrow shop->stock breaker=on
       arrow shop->outbox
       arrow outbox->mailer
-      run 3 s
+      run 2 s
+      note "Each checkout checks the stock and queues an email. The mailer is down for 10 s." auto
+      run 1 s
       crash mailer
       run 10 s
       expect queue.outbox > 100
       restart mailer
       run 6 s
       expect overall.failed = 0 and queue.outbox = 0
+      note "No checkout failed, because the queue held the emails until the mailer returned."  # TRY Crash stock1 instead. Why does the queue not help?
   - name: A slow database
     id: a-slow-database
     description: For 6 s, the database takes 20 times as long as usual. The web servers wait for it without a timeout.
@@ -90,10 +87,6 @@ scenarios:
     settings: [users.arrivals, web.workers, web->db.timeout]
     panels: [system, goodput]
     rules: [A request arrives, A service calls other parts]
-    opens: time >= 2 s
-    moments: [server.slowed, blocked, server.slowed, recovered]
-    result: The web servers were healthy, but all of their workers were waiting for the database.
-    try: Rewind, and then add a timeout and a circuit breaker.
     script: |
       topic design
       part users clients arrivals=30
@@ -103,13 +96,16 @@ scenarios:
       arrow users->lb
       arrow lb->web
       arrow web->db
-      run 3 s
+      run 2 s
+      note "For 6 s, the database takes 20 times as long as usual. The web servers wait for it without a timeout." auto
+      run 1 s
       slow db x20
       run 6 s
       expect blocked.web = 16 and queue.web > 50
       slow db x1
       run 5 s
       expect queue.web = 0
+      note "The web servers were healthy, but all of their workers were waiting for the database."  # TRY Rewind, and then add a timeout and a circuit breaker.
   - name: Retries prolong a crash
     id: retries-prolong-a-crash
     description: The only server is down for 5 s. Clients time out after 1 s and make up to four attempts.
@@ -117,21 +113,20 @@ scenarios:
     settings: [users.arrivals, users->web.attempts, web.queue]
     panels: [system, goodput]
     rules: [A request arrives, An attempt times out, An attempt fails, A server crashes]
-    opens: time >= 2 s
-    moments: [server.crashed, server.restarted, retry-storm, metastable]
-    result: The crash lasted 5 s, but the retries have kept the server overloaded ever since.
-    try: Rewind to before the crash, and add a retry budget.
     script: |
       topic design
       part users clients arrivals=28
       part web service workers=4 service=50..150ms
       arrow users->web timeout=1s attempts=4 base=1s
-      run 3 s
+      run 2 s
+      note "The only server is down for 5 s. Clients time out after 1 s and make up to four attempts." auto
+      run 1 s
       crash web
       run 5 s
       restart web
       run 10 s
       expect goodput.rate = 0 and queue.web > 100
+      note "The crash lasted 5 s, but the retries have kept the server overloaded ever since."  # TRY Rewind to before the crash, and add a retry budget.
   - name: A dead server attracts traffic
     id: a-dead-server-attracts-traffic
     description: The load balancer picks the server with the fewest open requests, and it has no health checks.
@@ -139,10 +134,6 @@ scenarios:
     settings: [lb.policy, lb.health-check, lb->web.attempts]
     panels: [system, goodput]
     rules: [Picking a server, A request arrives, Health checks, A server crashes]
-    opens: time >= 2 s
-    moments: [server.crashed, black-hole, design.marked_down, recovered]
-    result: One server of three crashed, but most requests failed until health checks found it.
-    try: Rewind, and change the algorithm to Round robin.
     script: |
       topic design
       part users clients arrivals=40
@@ -150,14 +141,16 @@ scenarios:
       part web service servers=3 service=200..400ms
       arrow users->lb
       arrow lb->web
-      run 3 s
+      run 2 s
+      note "The load balancer picks the server with the fewest open requests, and it has no health checks." auto
+      run 1 s
       crash web2
       run 5 s
       expect success.fraction < 0.5
       health-check lb 1 s
       run 7 s
       expect failure.rate = 0
-
+      note "One server of three crashed, but most requests failed until health checks found it."  # TRY Rewind, and change the algorithm to Round robin.
 actions:
   - {verb: burst, label: Send a burst, quick: yes}
   - {verb: slow, label: Slow down a server, quick: yes}
@@ -437,39 +430,64 @@ rules:
         events: [design.remapped]
         values: "{moved} {moved|key|keys} moved"
 
-milestones:
-  - {event: design.breaker_opened, label: Breaker opens, headline: ["The circuit breaker from {from} to {to} opens.", "The breaker to {to} opens."]}
-  - {event: design.breaker_half_opened, label: Breaker probes, headline: "The breaker to {to} allows a probe."}
-  - {event: design.breaker_closed, label: Breaker closes, headline: ["The circuit breaker from {from} to {to} closes.", "The breaker to {to} closes."]}
-  - {event: design.marked_down, label: ["{server} unhealthy", Server unhealthy], headline: "Health checks take {server} out of rotation."}
-  - {event: design.marked_up, label: ["{server} healthy", Server healthy], headline: "Health checks put {server} back in rotation."}
-  - {event: design.burst, label: ["Burst of {count}", Burst], headline: ["A burst of {count} requests comes from {part}.", "A burst of {count} requests arrives."]}
-  - {event: design.flushed, label: ["{server} flushed", Cache flushed], headline: ["{all} are flushed.", "{server} is flushed."]}
+events:
+  - event: design.breaker_opened
+    label: Breaker opens
+    title: ["The circuit breaker from {from} to {to} opens.", "The breaker to {to} opens."]
+    if: "state.{from}.{to} = open"
+    causes:
+      - {after: [design.timed_out, design.dropped, design.unreachable, design.error, design.no_route, design.queue_full, design.missed]}
+  - event: design.breaker_half_opened
+    label: Breaker probes
+    title: "The breaker to {to} allows a probe."
+    if: "state.{from}.{to} = half-open"
+    causes:
+      - {after: design.breaker_opened}
+  - event: design.breaker_closed
+    label: Breaker closes
+    title: ["The circuit breaker from {from} to {to} closes.", "The breaker to {to} closes."]
+    if: "state.{from}.{to} = closed"
+    causes:
+      - {after: design.breaker_half_opened}
+  - event: design.marked_down
+    label: ["{server} unhealthy", Server unhealthy]
+    title: "Health checks take {server} out of rotation."
+    causes:
+      - {after: server.crashed, since: server.restarted}
+  - event: design.marked_up
+    label: ["{server} healthy", Server healthy]
+    title: "Health checks put {server} back in rotation."
+    causes:
+      - {after: server.restarted}
+  - event: design.burst
+    label: ["Burst of {count}", Burst]
+    title: ["A burst of {count} requests comes from {part}.", "A burst of {count} requests arrives."]
+  - event: design.flushed
+    label: ["{server} flushed", Cache flushed]
+    title: ["{all} are flushed.", "{server} is flushed."]
+    say: "{all} are flushed."
   - {event: design.added, label: ["{server} joins", Server added]}
-  - {event: design.stopped, label: Limit reached}
-  - {event: design.key_deleted, label: Key deleted, headline: "An error deletes k{key} from {server}."}
-
-sentences:
-  - {events: design.breaker_opened, if: "state.{from}.{to} = open"}
-  - {events: design.breaker_half_opened, if: "state.{from}.{to} = half-open"}
-  - {events: design.breaker_closed, if: "state.{from}.{to} = closed"}
-  - {events: design.queued, say: "Attempt {attempt} of request {request} joins the queue at {server}."}
-  - {events: design.flushed, say: "{all} are flushed."}
-  - {events: server.crashed, say: "{all} crash."}
-  - {events: server.restarted, say: "{all} restart."}
-
+  - event: design.stopped
+    label: Limit reached
+    causes:
+      - {after: []}
+  - {event: design.key_deleted, tell: never, label: Key deleted, title: "An error deletes k{key} from {server}."}
+  - {event: design.queued, say: "Attempt {attempt} of request {request} joins the queue at {server}."}
+  - {event: server.crashed, say: "{all} crash."}
+  - {event: server.restarted, say: "{all} restart."}
+  - event: design.unreachable
+    causes:
+      - {after: server.crashed, since: server.restarted}
+  - event: design.no_route
+    causes:
+      - {after: [design.marked_down, server.crashed], since: [design.marked_up, server.restarted]}
+  - event: design.rejected
+    causes:
+      - {after: design.breaker_opened}
+  - event: design.sent
+    causes:
+      - {after: []}
 failure: design.failed
-causes:
-  - {events: [design.unreachable, design.marked_down], after: server.crashed, since: server.restarted}
-  - {events: design.marked_up, after: server.restarted}
-  - {events: design.no_route, after: [design.marked_down, server.crashed], since: [design.marked_up, server.restarted]}
-  - {events: design.breaker_opened, after: [design.timed_out, design.dropped, design.unreachable, design.error, design.no_route, design.queue_full, design.missed]}
-  - {events: [design.rejected, design.breaker_half_opened], after: design.breaker_opened}
-  - {events: design.breaker_closed, after: design.breaker_half_opened}
-  - {events: [design.sent, design.stopped]}
-
-routine: [design.key_deleted]
-
 situations:
   - id: cache-stays-cold
     after: design.timed_out
@@ -481,7 +499,7 @@ situations:
     since: [server.restarted, server.slowed, design.flushed, design.burst]
     tone: trouble
     label: Metastable
-    headline: "Metastable: the trigger is gone, but late responses cannot refill the cache."
+    say: "Metastable: the trigger is gone, but late responses cannot refill the cache."
     why: Misses time out in the long queue at {to}, so they store nothing, and the same keys miss again.
   - id: metastable
     after: design.queued
@@ -493,7 +511,7 @@ situations:
     since: [server.restarted, server.slowed, design.flushed, design.burst]
     tone: trouble
     label: Metastable
-    headline: "Metastable: the trigger is gone, but the system stays down."
+    say: "Metastable: the trigger is gone, but the system stays down."
     why: The system handled this traffic before. Now the queue at {part} keeps growing instead of draining.
   - id: outage
     after: design.failed
@@ -502,7 +520,7 @@ situations:
     since: design.succeeded
     tone: trouble
     label: Outage
-    headline: The system is down.
+    say: The system is down.
     why: No request has succeeded in the last second.
   - id: retry-storm
     after: design.timed_out
@@ -511,7 +529,7 @@ situations:
     while: retry-rate.{from}.{to} > 0 and timeout-rate.{from}.{to} > 0 and abandoned >= 5 and state.{from}.{to} != open
     tone: trouble
     label: Retry storm
-    headline: Retries add work, and timeouts take none away.
+    say: Retries add work, and timeouts take none away.
     why: Calls to {to} time out, but their requests stay in the queue, and each retry adds another.
   - id: draining
     after: dial.turned
@@ -521,7 +539,7 @@ situations:
     since: design.queued
     tone: recovery
     label: Backlog drains
-    headline: "{part} rejects new requests until its old backlog has drained."
+    say: "{part} rejects new requests until its old backlog has drained."
     why: A lower queue limit does not remove the requests that are already waiting.
   - id: abandoned-work
     after: [design.wasted, design.queued]
@@ -530,7 +548,7 @@ situations:
     while: abandoned-share.{part} > 0.5
     tone: trouble
     label: Abandoned work
-    headline: Most of the queue at {part} is abandoned work.
+    say: Most of the queue at {part} is abandoned work.
     why: Its callers have given up, but the servers will process it anyway.
   - id: failing-fast
     after: design.rejected
@@ -538,7 +556,7 @@ situations:
     while: state.{from}.{to} = open
     tone: trouble
     label: Failing fast
-    headline: The open circuit breaker keeps calls from {from} away from {to}.
+    say: The open circuit breaker keeps calls from {from} away from {to}.
     why: Each attempt fails at once, so it adds no load.
   - id: black-hole
     after: design.picked
@@ -548,7 +566,7 @@ situations:
     since: design.marked_down
     tone: trouble
     label: Black hole
-    headline: The crashed server {server} attracts more than its share of the traffic.
+    say: The crashed server {server} attracts more than its share of the traffic.
     why: Its requests fail at once, so it never has any open connections.
   - id: unreachable
     after: design.unreachable
@@ -559,7 +577,7 @@ situations:
     since: [design.requeued, design.dead, design.marked_down]
     tone: trouble
     label: Server unreachable
-    headline: Requests still go to {server}, which has crashed.
+    say: Requests still go to {server}, which has crashed.
     why: Each of those attempts fails immediately.
   - id: cache-down
     after: design.no_route
@@ -569,13 +587,13 @@ situations:
     since: [server.restarted, design.added]
     tone: trouble
     label: Cache down
-    headline: Every server of the cache {part} is down, so all requests bypass it.
+    say: Every server of the cache {part} is down, so all requests bypass it.
     why: The part behind the cache now gets the requests that used to be hits.
   - id: remapped
     after: design.remapped
     if: kind.{part} = cache and moved.fraction >= 0.01
     label: Keys remap
-    headline: <moved.fraction%> of the keys now belong to a different cache server.
+    say: <moved.fraction%> of the keys now belong to a different cache server.
     why: A key misses until its new owner has stored it.
   - id: cold-cache
     after: design.flushed
@@ -583,7 +601,7 @@ situations:
     if: keys.{part} = 0
     tone: trouble
     label: Cold cache
-    headline: The cache {part} is empty.
+    say: The cache {part} is empty.
     why: Each key misses until a successful call stores it again.
   - id: refilling
     after: design.finished
@@ -594,7 +612,7 @@ situations:
     since: [design.wasted, server.crashed]
     tone: recovery
     label: Cache refills
-    headline: A short queue keeps responses on time, so the cache refills.
+    say: A short queue keeps responses on time, so the cache refills.
     why: The <kind.{part}> rejects what it cannot answer soon, and each of its responses stores a key.
   - id: misses-overload
     after: design.queued
@@ -603,7 +621,7 @@ situations:
     while: queue.{part} >= 3 and load-ratio.{part} > 1
     tone: trouble
     label: Overload
-    headline: Misses arrive faster than the <kind.{part}> can answer them.
+    say: Misses arrive faster than the <kind.{part}> can answer them.
     why: "{part} can handle only <capacity.{part}> requests per second, so requests wait in its queue."
   - id: over-capacity
     after: design.queued
@@ -612,7 +630,7 @@ situations:
     while: demand-ratio.{part} > 1 and (bottleneck = {part} or bottleneck = none)
     tone: trouble
     label: Bottleneck
-    headline: The <kind.{part}> is the bottleneck.
+    say: The <kind.{part}> is the bottleneck.
     why: "{part} can handle <capacity.{part}> requests per second, but the demand is <demand.{part}>."
   - id: bottleneck
     after: design.queued
@@ -621,7 +639,7 @@ situations:
     while: queue.{part} >= 2 and blocked-share.{part} < 0.5
     tone: trouble
     label: Bottleneck
-    headline: The <kind.{part}> is the bottleneck.
+    say: The <kind.{part}> is the bottleneck.
     why: Requests wait at {part} while its workers are busy with other requests.
   - id: blocked
     after: design.queued
@@ -631,7 +649,7 @@ situations:
     since: [design.burst, dial.turned]
     tone: trouble
     label: Workers blocked
-    headline: Requests wait at {part}, whose workers are blocked.
+    say: Requests wait at {part}, whose workers are blocked.
     why: A worker waits for its calls to end, so an overloaded or slow part holds up its callers too.
   - id: long-line
     after: design.queued
@@ -640,7 +658,7 @@ situations:
     if: blocked-share.{part} >= 0.9 and queue.{part} >= 100 and dial.queue.{part} = none and abandoned < 5
     tone: trouble
     label: Long waits
-    headline: At least 100 requests are waiting at {part}.
+    say: At least 100 requests are waiting at {part}.
     why: Its queue has no limit, so overload causes longer waits instead of rejections.
   - id: rejecting
     after: design.dropped
@@ -651,7 +669,7 @@ situations:
     since: dial.turned
     tone: trouble
     label: Requests rejected
-    headline: "{server} has had to reject requests."
+    say: "{server} has had to reject requests."
     why: They arrived when its workers were busy and its queue was full.
   - id: timing-out
     after: design.timed_out
@@ -661,7 +679,7 @@ situations:
     while: timeout-rate.{from}.{to} > 0
     tone: trouble
     label: Timeouts
-    headline: Calls from {from} to {to} are timing out.
+    say: Calls from {from} to {to} are timing out.
     why: The caller stops waiting, but the work that it sent goes on.
   - id: backlog
     after: design.enqueued
@@ -672,7 +690,7 @@ situations:
     since: [server.restarted, design.added]
     tone: trouble
     label: Backlog grows
-    headline: Messages are piling up in the queue {part}.
+    say: Messages are piling up in the queue {part}.
     why: The queue accepts them even when no consumer is free, so their senders do not have to wait.
   - id: drained
     after: design.delivered
@@ -681,7 +699,7 @@ situations:
     if: queue.{part} = 0
     tone: recovery
     label: Backlog drained
-    headline: The queue {part} has no backlog left.
+    say: The queue {part} has no backlog left.
     why: It held the messages until a worker was free to take them.
   - id: failing
     after: design.failed
@@ -690,7 +708,7 @@ situations:
     while: failure.rate > 0
     tone: trouble
     label: Requests fail
-    headline: Requests are failing.
+    say: Requests are failing.
     why: A request fails when a call that it depends on has no attempts left.
   - id: recovered
     after: design.succeeded
@@ -699,7 +717,7 @@ situations:
     if: failure.rate = 0 and abandoned = 0 and count(queue.* >= 3) = 0 and count(load-ratio.* > 1) = 0
     tone: recovery
     label: Recovered
-    headline: The system has recovered.
+    say: The system has recovered.
     why: Requests are succeeding, and the queues are short.
   - id: cache-hides-load
     after: design.succeeded
@@ -708,7 +726,7 @@ situations:
     while: shielded != none and success.fraction >= 0.9 and crashed = 0
     since: [design.flushed, server.slowed, design.burst]
     label: Healthy
-    headline: The cache hides how little <shielded> can handle.
+    say: The cache hides how little <shielded> can handle.
     why: Without the cache's hits, <shielded> would get more requests than it can process.
   - id: healthy
     after: design.succeeded
@@ -717,5 +735,5 @@ situations:
     while: success.fraction >= 0.9 and bottleneck = none
     since: [server.slowed, design.burst]
     label: Healthy
-    headline: The clients' requests are succeeding.
+    say: The clients' requests are succeeding.
     why: No server is a bottleneck.

@@ -6,20 +6,19 @@ scenarios:
     settings: [timeout, interval]
     panels: [cluster, timeout]
     rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
-    moments: [heartbeats, server.crashed, detector.paused, false-alarm, detector.trusted]
-    result: S1 suspected both servers, because a pause looks exactly like a crash.
-    try: Raise the timeout to 10 s, and pause S3 again. Then crash it. What is the cost?
     script: |
       topic detector
       servers 3
       latency 250..400 ms
       acceptable-pause 60 s
+      note "S2 and S3 send S1 a heartbeat message every second. After 3 s of silence, S1 suspects a crash. S2 will crash, but S3 will only pause." auto
       run 2500 ms
       crash S2
       pause S3 6 s
       run until S3.by-timeout = suspected
       run until S3.by-timeout = trusted
       expect S2.by-timeout = suspected and false.timeout = 1
+      note "S1 suspected both servers, because a pause looks exactly like a crash."  # TRY Raise the timeout to 10 s, and pause S3 again. Then crash it. What is the cost?
   - name: Timeout too short
     id: timeout-too-short
     description: The network delay varies so much that a 1.2 s timeout keeps raising false alarms.
@@ -28,17 +27,16 @@ scenarios:
     settings: [timeout, latency]
     panels: [cluster, timeout, score]
     rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
-    moments: [false-alarm, detector.trusted, flapping]
-    result: No server crashed, but the 1.2 s timeout raised three false alarms.
-    try: Use a 3 s timeout, and then crash S2 to see how long detection takes.
     script: |
       topic detector
       servers 3
       latency 100..900 ms
       timeout 1200 ms
+      note "The network delay varies so much that a 1.2 s timeout keeps raising false alarms." auto
       run until false.timeout = 3
       run until count(*.by-timeout = suspected) = 0
       expect false.timeout = 3
+      note "No server crashed, but the 1.2 s timeout raised three false alarms."  # TRY Use a 3 s timeout, and then crash S2 to see how long detection takes.
   - name: SWIM detects a crash
     id: swim-detects-a-crash
     description: Five members ping each other. One crashes, is suspected, and is then declared dead.
@@ -47,18 +45,17 @@ scenarios:
     settings: [servers, indirect, multiplier]
     panels: [cluster]
     rules: ["SWIM member, every interval", SWIM member receives a message, SWIM suspicion times out]
-    moments: [server.crashed, detector.asked_others, detector.suspected, detector.declared_dead]
-    result: The other four members learned that S3 is dead, with no central monitor.
-    try: Cut the link between S1 and S2, and watch indirect probes prevent a false alarm.
     script: |
       topic detector
       protocol swim
       servers 5
       latency 80..120 ms
+      note "Five members ping each other. One crashes, is suspected, and is then declared dead." auto
       run 1 s
       crash S3
       run until count(*.sees.S3 = dead) = 4
       expect false.deaths = 0
+      note "The other four members learned that S3 is dead, with no central monitor."  # TRY Cut the link between S1 and S2, and watch indirect probes prevent a false alarm.
   - name: Two generals
     id: two-generals
     description: The generals win only if both attack, and any message can be lost. They exchange a plan and three acknowledgments before dawn.
@@ -67,9 +64,6 @@ scenarios:
     settings: [messengers, loss]
     panels: [cluster]
     rules: [General receives message n, "General, at dawn"]
-    moments: [detector.proposed, {at: detector.acknowledged, label: Plan received}, {at: detector.informed, label: Last message}, detector.decided]
-    result: Both attacked, but B could not know that its last message had arrived.
-    try: Propose another attack, and drop the fourth message.
     script: |
       topic detector
       servers A B
@@ -77,9 +71,11 @@ scenarios:
       messengers 4
       latency 1500 ms
       dawn 8 s
+      note "The generals win only if both attack, and any message can be lost. They exchange a plan and three acknowledgments before dawn." auto
       propose
       run until attackers = 2
       expect A.received = 4
+      note "Both attacked, but B could not know that its last message had arrived."  # TRY Propose another attack, and drop the fourth message.
   - name: Lease holder pauses
     id: lease-holder-pauses
     description: C1 pauses just before a write, and its lease passes to C2. When C1 resumes, it still believes that it holds the lease.
@@ -88,14 +84,12 @@ scenarios:
     settings: [lease]
     panels: [cluster]
     rules: [Lock service receives a request, Lease runs out, Client writes, Storage receives a write]
-    moments: [detector.paused, expired-unaware, detector.lease_granted, detector.write_rejected]
-    result: Storage rejected C1's late write, because its fencing token was too old.
-    try: Step back to “Lease expires”, turn off fencing, and continue.
     script: |
       topic detector
       servers Lock Storage C1 C2
       protocol lease
       latency 300 ms
+      note "C1 pauses just before a write, and its lease passes to C2. When C1 resumes, it still believes that it holds the lease." auto
       acquire C1
       run 600 ms
       write C1
@@ -106,6 +100,7 @@ scenarios:
       write C2
       run until writes.rejected = 1
       expect writer = C2
+      note "Storage rejected C1's late write, because its fencing token was too old."  # TRY Step back to “Lease expires”, turn off fencing, and continue.
   - name: Phi accrual detector
     id: phi-accrual-detector
     description: Phi measures how unusual a silence is, given the past gaps between heartbeats. S1 suspects a server when its phi reaches 8.
@@ -113,18 +108,16 @@ scenarios:
     settings: [timeout, threshold]
     panels: [cluster, timeout, phi]
     rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
-    moments: [server.crashed, detector.suspected_by_phi, detected]
-    result: The heartbeats had been regular, so phi detected the crash first.
-    try: Pause S3 for 1.5 s, and see which detector raises a false alarm.
     script: |
       topic detector
       servers 3
       latency 250..400 ms
+      note "Phi measures how unusual a silence is, given the past gaps between heartbeats. S1 suspects a server when its phi reaches 8." auto
       run 2500 ms
       crash S2
       run until S2.by-timeout = suspected
       expect detection.phi < detection.timeout
-
+      note "The heartbeats had been regular, so phi detected the crash first."  # TRY Pause S3 for 1.5 s, and see which detector raises a false alarm.
 actions:
   - verb: crash
     label: Crash a server
@@ -323,43 +316,63 @@ rules:
         flaws: [no-fencing]
       - text: "otherwise: store it; highest = token"
         events: [detector.write_accepted, detector.stale_write_accepted]
-milestones:
-  - {event: detector.suspected_by_timeout, label: ["Timeout suspects {server}", Timeout], headline: "The timeout detector suspects {server}."}
-  - {event: detector.suspected_by_phi, label: "Phi suspects {server}", headline: "The phi detector suspects {server}."}
-  - {event: detector.trusted, label: "{server} trusted", headline: "{watcher} hears from {server} and trusts it again."}
-  - {event: detector.paused, label: "{server} pauses"}
-  - {event: detector.resumed, label: "{server} resumes"}
-  - {event: detector.asked_others, label: Indirect probe, headline: "{server} starts an indirect probe of {target}."}
-  - {event: detector.suspected, label: "{target} suspected"}
-  - {event: detector.refuted, label: "{server} is alive", headline: "{server} announces that it is alive."}
-  - {event: detector.declared_dead, label: "{other} declared dead"}
+events:
+  - event: detector.suspected_by_timeout
+    label: ["Timeout suspects {server}", Timeout]
+    title: "The timeout detector suspects {server}."
+    if: "{server}.by-timeout = suspected"
+    causes:
+      - {after: [server.crashed, detector.paused, network.partitioned], since: [detector.trusted, server.restarted, detector.resumed, network.healed]}
+  - event: detector.suspected_by_phi
+    label: "Phi suspects {server}"
+    title: "The phi detector suspects {server}."
+    if: "{server}.by-phi = suspected"
+    causes:
+      - {after: [server.crashed, detector.paused, network.partitioned], since: [detector.trusted, server.restarted, detector.resumed, network.healed]}
+  - event: detector.trusted
+    label: "{server} trusted"
+    title: "{watcher} hears from {server} and trusts it again."
+    causes:
+      - {after: [detector.suspected_by_timeout, detector.suspected_by_phi]}
+  - {event: detector.paused, label: "{server} pauses", if: "{server}.process = paused"}
+  - event: detector.resumed
+    label: "{server} resumes"
+    if: "{server}.process = up"
+    causes:
+      - {after: detector.paused}
+  - {event: detector.asked_others, label: Indirect probe, title: "{server} starts an indirect probe of {target}."}
+  - event: detector.suspected
+    label: "{target} suspected"
+    if: "{server}.sees.{target} = suspect"
+    causes:
+      - {after: [server.crashed, detector.paused, network.partitioned], since: [detector.trusted, server.restarted, detector.resumed, network.healed]}
+  - {event: detector.refuted, label: "{server} is alive", title: "{server} announces that it is alive."}
+  - event: detector.declared_dead
+    label: "{other} declared dead"
+    if: "{server}.sees.{other} = dead"
+    causes:
+      - {after: detector.suspected}
   - {event: detector.proposed, label: Plan sent}
-  - {event: detector.decided, label: Dawn}
-  - {event: detector.attacked_alone, label: "{general} attacks alone"}
-  - {event: detector.lease_granted, label: "{client} gets the lease", headline: "{client} gets the lease, with token {token}."}
-  - {event: detector.lease_expired, label: Lease expires}
+  - event: detector.decided
+    label: Dawn
+    causes:
+      - {after: detector.proposed}
+  - event: detector.attacked_alone
+    label: "{general} attacks alone"
+    causes:
+      - {after: detector.proposed}
+  - {event: detector.lease_granted, label: "{client} gets the lease", title: "{client} gets the lease, with token {token}.", if: "holder = {client}"}
+  - event: detector.lease_expired
+    label: Lease expires
+    if: "holder != {client}"
+    causes:
+      - {after: detector.lease_granted}
   - {event: detector.write_accepted, label: Write accepted}
   - {event: detector.write_rejected, label: Write rejected}
-  - {event: detector.stale_write_accepted, label: Stale write, headline: "Storage accepts {client}'s stale write."}
+  - {event: detector.stale_write_accepted, label: Stale write, title: "Storage accepts {client}'s stale write."}
   - {event: detector.lease_requested, label: Lease requested}
   - {event: detector.lease_checked, label: Lease checked}
-sentences:
-  - {events: detector.suspected_by_timeout, if: "{server}.by-timeout = suspected"}
-  - {events: detector.suspected_by_phi, if: "{server}.by-phi = suspected"}
-  - {events: detector.paused, if: "{server}.process = paused"}
-  - {events: detector.resumed, if: "{server}.process = up"}
-  - {events: detector.suspected, if: "{server}.sees.{target} = suspect"}
-  - {events: detector.declared_dead, if: "{server}.sees.{other} = dead"}
-  - {events: detector.lease_granted, if: "holder = {client}"}
-  - {events: detector.lease_denied, if: "holder = {holder}"}
-  - {events: detector.lease_expired, if: "holder != {client}"}
-causes:
-  - {events: [detector.suspected_by_timeout, detector.suspected_by_phi, detector.suspected], after: [server.crashed, detector.paused, network.partitioned], since: [detector.trusted, server.restarted, detector.resumed, network.healed]}
-  - {events: detector.trusted, after: [detector.suspected_by_timeout, detector.suspected_by_phi]}
-  - {events: detector.resumed, after: detector.paused}
-  - {events: detector.declared_dead, after: detector.suspected}
-  - {events: detector.lease_expired, after: detector.lease_granted}
-  - {events: [detector.decided, detector.attacked_alone], after: detector.proposed}
+  - {event: detector.lease_denied, if: "holder = {holder}"}
 situations:
   - id: flapping
     after: detector.suspected_by_timeout
@@ -368,51 +381,51 @@ situations:
     since: dial.turned
     tone: trouble
     label: Repeated false alarms
-    headline: The timeout keeps raising false alarms.
+    say: The timeout keeps raising false alarms.
     why: A longer timeout would raise fewer, but it would detect real crashes later.
   - id: false-alarm
     after: detector.suspected_by_timeout
     if: "{server}.process != down"
     tone: trouble
     label: False alarm
-    headline: "This is a false alarm: {server} is alive."
+    say: "This is a false alarm: {server} is alive."
     why: "{watcher} observes only silence, which can mean a crash, a pause, or a network problem."
   - id: detected
     after: detector.suspected_by_timeout
     if: "{server}.process = down"
     label: Crash detected
-    headline: "The suspicion is correct: {server} has crashed."
+    say: "The suspicion is correct: {server} has crashed."
     why: "{watcher} cannot be sure of that, because a slow server would be silent too."
   - id: wrongly-dead
     after: detector.declared_dead
     if: "{other}.process != down"
     tone: trouble
     label: Wrongly declared dead
-    headline: "{other} has been declared dead, but it is alive."
+    say: "{other} has been declared dead, but it is alive."
     why: No refutation reached {server} in time.
   - id: suspicion
     after: detector.suspected
     per: target
     while: count(*.sees.{target} = suspect) > 0 and count(*.sees.{target} = dead) = 0 and flaws = none
     label: "{target} suspected"
-    headline: "{target} is suspected, but no member considers it dead yet."
+    say: "{target} is suspected, but no member considers it dead yet."
     why: The suspicion spreads on pings and acks, which gives a live member time to refute it.
   - id: expired-unaware
     after: detector.lease_expired
     if: "{client}.process = paused"
     tone: trouble
     label: Lease expires
-    headline: "{client} has lost its lease and does not know it."
+    say: "{client} has lost its lease and does not know it."
     why: It is paused, so it can neither renew the lease nor notice the time passing.
   - id: heartbeats
     after: detector.heard
     while: "{watcher}.process = up and count(*.by-timeout = suspected) = 0 and count(*.by-phi = suspected) = 0"
     label: Heartbeats
-    headline: "{watcher} trusts a server as long as its heartbeats keep arriving."
+    say: "{watcher} trusts a server as long as its heartbeats keep arriving."
     why: Each heartbeat restarts the timeout for its sender.
   - id: probing
     after: detector.pinged
     while: dial.protocol = swim and count(*.sees.* = suspect) = 0 and count(*.sees.* = dead) = 0
     label: Probing
-    headline: Each running member pings one other member per interval.
+    say: Each running member pings one other member per interval.
     why: News about failures travels on these pings and their acks.

@@ -6,21 +6,20 @@ scenarios:
     settings: [gossip, fanout, loss]
     panels: [cluster, status]
     rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
-    moments: [diverged, {at: eventual.round, label: Gossip begins}, {at: eventual.merged, label: First merge}, converged]
-    result: All three lists converged, and no update had to wait for another replica.
-    try: Partition the network, add an item on each side, and heal it.
     script: |
       topic eventual
       type set
       servers Ann Bob Cem
       spread gossip
       gossip 30 ms
+      note "Ann, Bob, and Cem each add an item to their own replica of a list. The replicas then gossip, sending their lists to random peers, which add what they lack." auto
       add Ann milk
       add Bob bread
       add Cem eggs
       round
       run until converged = yes
       expect Ann.value contains eggs
+      note "All three lists converged, and no update had to wait for another replica."  # TRY Partition the network, add an item on each side, and heal it.
   - name: Network partition
     id: network-partition
     description: During a partition, Bob adds eggs and Ann removes milk, which leaves a deletion marker called a tombstone.
@@ -28,10 +27,6 @@ scenarios:
     settings: [gossip, loss]
     panels: [cluster, status]
     rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
-    opens: Bob.value = milk
-    moments: [network.partitioned, split, network.healed, converged]
-    result: Both updates survived, and Ann's tombstone kept milk from coming back.
-    try: Partition again. Remove eggs at Ann, add tea at Bob, and heal.
     script: |
       topic eventual
       type set
@@ -41,6 +36,7 @@ scenarios:
       add Ann milk
       sync Ann Bob
       run 25 ms
+      note "During a partition, Bob adds eggs and Ann removes milk, which leaves a deletion marker called a tombstone." auto
       partition Ann | Bob
       remove Ann milk
       add Bob eggs
@@ -48,6 +44,7 @@ scenarios:
       heal
       run until converged = yes
       expect Ann.value = eggs
+      note "Both updates survived, and Ann's tombstone kept milk from coming back."  # TRY Partition again. Remove eggs at Ann, add tea at Bob, and heal.
   - name: Concurrent writes
     id: concurrent-writes
     description: Ann and Bob write to a last-write-wins (LWW) register concurrently. Only one of their values can survive.
@@ -55,19 +52,18 @@ scenarios:
     settings: [spread]
     panels: [cluster, status]
     rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
-    moments: [{at: eventual.updated, label: Ann writes park}, conflict, {at: eventual.merged, label: Bob keeps zoo}, lost-write]
-    result: The timestamps tied, and Bob's ID won. Ann's write was silently lost.
-    try: Write at Ann, and send it to Bob. Why does Ann win this time?
     script: |
       topic eventual
       type register
       servers Ann Bob
+      note "Ann and Bob write to a last-write-wins (LWW) register concurrently. Only one of their values can survive." auto
       write Ann park
       write Bob zoo
       sync Ann Bob
       sync Bob Ann
       run until messages = none
       expect Ann.value = zoo and converged = yes
+      note "The timestamps tied, and Bob's ID won. Ann's write was silently lost."  # TRY Write at Ann, and send it to Bob. Why does Ann win this time?
   - name: Flooding a grid
     id: flooding-a-grid
     description: Each of 25 replicas forwards a new update to its neighbors once.
@@ -75,17 +71,16 @@ scenarios:
     settings: [links, loss]
     panels: [cluster, messages]
     rules: [Replica accepts a local update, Replica sends updates, Replica receives a message]
-    moments: [eventual.updated, flooding, redundant, converged]
-    result: The update reached all 25 replicas in 8 hops, using 56 messages.
-    try: Update the center. How many hops does it take now?
     script: |
       topic eventual
       servers 25
       spread flood
       links grid
+      note "Each of 25 replicas forwards a new update to its neighbors once." auto
       increment S1
       run until converged = yes
       expect reached = 25 and rounds = 8 and sent = 56
+      note "The update reached all 25 replicas in 8 hops, using 56 messages."  # TRY Update the center. How many hops does it take now?
   - name: Gossip among 100 replicas
     id: gossip-among-100-replicas
     description: In each round, every replica that has the update sends it to one random peer.
@@ -93,20 +88,17 @@ scenarios:
     settings: [fanout, loss, servers]
     panels: [cluster, waves, messages]
     rules: [Replica sends updates, Replica receives a message]
-    opens: reached = 1
-    moments: [gossiping, redundant, stragglers, converged]
-    result: Gossip reached all 100 replicas in only 12 rounds.
-    try: Set the fanout to 3, make a new update, and count the rounds.
     script: |
       topic eventual
       servers 100
       spread gossip
       gossip 30 ms
       increment S1
+      note "In each round, every replica that has the update sends it to one random peer." auto
       round
       run until converged = yes
       expect rounds = 12
-
+      note "Gossip reached all 100 replicas in only 12 rounds."  # TRY Set the fanout to 3, make a new update, and count the rounds.
 actions:
   - verb: add
     label: Add an item
@@ -250,43 +242,45 @@ rules:
     lines:
       - text: keep every tagged item from both
       - text: "if either removed it: keep a tombstone"
-milestones:
-  - {event: eventual.nothing_to_remove, label: Nothing removed, headline: "{server} has nothing to remove."}
-  - {event: eventual.updated, with: number, label: "Update at {server}", headline: "{server} changes the counter to {value}."}
-  - {event: eventual.updated, label: "Update at {server}", headline: ["{server} writes {value}.", "{server} inserts '{words}'."]}
-  - {event: eventual.lost_at_once, label: Write discarded, headline: "{server}'s write is discarded immediately."}
-  - {event: eventual.merged, label: "{receiver} merges", headline: "{receiver} merges the state from {sender}."}
-  - {event: eventual.round, label: "Round {round}"}
-  - {event: eventual.converged, label: Converged}
+events:
+  - {event: eventual.nothing_to_remove, label: Nothing removed, title: "{server} has nothing to remove."}
+  - event: eventual.updated
+    label: "Update at {server}"
+    title: ["{server} writes {value}.", "{server} inserts '{words}'."]
+    cases:
+      - {with: number, label: "Update at {server}", title: "{server} changes the counter to {value}."}
+  - {event: eventual.lost_at_once, label: Write discarded, title: "{server}'s write is discarded immediately."}
+  - event: eventual.merged
+    tell: never
+    label: "{receiver} merges"
+    title: "{receiver} merges the state from {sender}."
+    if: converged = no or count(*.seen >= 0) <= 25
+  - {event: eventual.round, tell: never, label: "Round {round}"}
+  - {event: eventual.converged, label: Converged, if: converged = yes}
   - {event: eventual.clock_set, label: Clock set}
   - {event: eventual.sent, label: "{sender} sends"}
-sentences:
-  # A large cluster may be drawn without names, so its last merge is told only as convergence.
-  - {events: eventual.merged, if: "converged = no or count(*.seen >= 0) <= 25"}
-  - {events: eventual.converged, if: "converged = yes"}
 servers-label: Replicas
-routine: [eventual.merged, eventual.round]
 situations:
   - id: lost-write
     after: eventual.merged
     if: flaws = none
     tone: trouble
     label: Write lost
-    headline: "{receiver}'s write of {lost} is lost."
+    say: "{receiver}'s write of {lost} is lost."
     why: A register keeps only the write with the highest timestamp, and breaks ties by replica ID.
   - id: converged
     after: eventual.converged
     while: converged = yes
     tone: recovery
     label: Converged
-    headline: The replicas have converged.
+    say: The replicas have converged.
     why: They have all seen the same updates, so they have the same state.
   - id: conflict
     after: eventual.updated
     if: dial.type = register and {server}.seen = 1 and count(*.seen > 0) >= 2
     tone: trouble
     label: Conflicting writes
-    headline: "{server} writes {value}, unaware of another write."
+    say: "{server} writes {value}, unaware of another write."
     why: The two writes are concurrent, and a register can keep only one.
   - id: split
     after: eventual.updated
@@ -294,13 +288,13 @@ situations:
     since: network.partitioned
     tone: trouble
     label: Sides diverge
-    headline: The sides of the partition have diverged.
+    say: The sides of the partition have diverged.
     why: Each side stays available for updates, but cannot send them to the other.
   - id: diverged
     after: eventual.updated
     if: "{server}.seen = 1 and count(*.seen > 0) = 1"
     label: Replicas diverge
-    headline: Only {server} has {word}, so the replicas have diverged.
+    say: Only {server} has {word}, so the replicas have diverged.
     why: A replica applies each update at once, and tells the others later.
   - id: stragglers
     after: eventual.merged
@@ -309,7 +303,7 @@ situations:
     while: converged = no
     since: eventual.updated
     label: A few left
-    headline: Nearly every replica has caught up.
+    say: Nearly every replica has caught up.
     why: Gossip slows down at the end, because most messages go to replicas that are already up to date.
   - id: redundant
     after: eventual.known
@@ -318,7 +312,7 @@ situations:
     times: 5
     since: eventual.updated
     label: Redundant messages
-    headline: As the update spreads, some messages become redundant.
+    say: As the update spreads, some messages become redundant.
     why: A sender does not know who already has the update.
   - id: gossiping
     after: eventual.round
@@ -326,7 +320,7 @@ situations:
     while: converged = no and dial.spread = gossip
     since: eventual.updated
     label: Gossip begins
-    headline: The update spreads by gossip.
+    say: The update spreads by gossip.
     why: Every replica that receives it passes it on in each later round.
   - id: flooding
     after: eventual.merged
@@ -334,5 +328,5 @@ situations:
     while: converged = no and dial.spread = flood
     since: eventual.updated
     label: First hop
-    headline: The update floods outward, one hop at a time.
+    say: The update floods outward, one hop at a time.
     why: Each replica forwards a new update to its other neighbors once.

@@ -1,4 +1,4 @@
-# How the sandbox presents the example nodes. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents the example nodes. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: Broadcast
     id: broadcast
@@ -7,19 +7,17 @@ scenarios:
     settings: [servers, workload, topology]
     panels: [cluster]
     rules: [Example node learns a new value]
-    opens: count(*.status = running) = 3 and messages = none
-    moments: [maelstrom.requested, new-value, relayed, all-values]
-    result: n1 and n2 are not neighbors, so 42 reached n2 by way of n0.
-    try: Cut off n2, broadcast a value at n1, and then heal the network.
     script: |
       topic maelstrom
       servers 3
       workload broadcast
       rate 0
       run 1 ms
+      note "Each node runs an example program that you can replace. It spreads values by gossip, telling only its neighbors (thick lines)." auto
       broadcast n1 42
       run until count(*.state.values contains 42) = 3
       expect requests = 1
+      note "n1 and n2 are not neighbors, so 42 reached n2 by way of n0."  # TRY Cut off n2, broadcast a value at n1, and then heal the network.
   - name: Broadcast with message loss
     id: broadcast-with-message-loss
     description: The nodes retransmit each value until their neighbors acknowledge it.
@@ -27,10 +25,6 @@ scenarios:
     settings: [loss, rate]
     panels: [cluster]
     rules: [Example node learns a new value]
-    opens: count(*.status = running) = 3 and messages = none
-    moments: [{at: network.lost, label: Gossip lost}, retransmit, all-values]
-    result: Gossip was lost, but retransmission still got the value to every node.
-    try: Raise the message loss to 60%, and broadcast another value.
     script: |
       topic maelstrom
       servers 3
@@ -38,9 +32,11 @@ scenarios:
       rate 0
       loss 20 %
       run 1 ms
+      note "The nodes retransmit each value until their neighbors acknowledge it." auto
       broadcast n1 42
       run until count(*.state.values contains 42) = 3
       expect time > 500 ms
+      note "Gossip was lost, but retransmission still got the value to every node."  # TRY Raise the message loss to 60%, and broadcast another value.
   - name: Echo
     id: echo
     description: Each node returns whatever its client sends.
@@ -49,19 +45,17 @@ scenarios:
     settings: [rate, timeout]
     panels: [cluster, step]
     rules: [Example node receives an echo]
-    opens: count(*.status = running) = 3 and messages = none
-    moments: [maelstrom.requested, echo, {at: maelstrom.answered, label: Response arrives}]
-    result: n0 read the request as one line of JSON, and printed its reply as another.
-    try: Crash a node, send it a request, and wait for the timeout.
     script: |
       topic maelstrom
       servers 3
       workload echo
       rate 0
       run 1 ms
+      note "Each node returns whatever its client sends." auto
       echo n0 hello
       run until pending = 0
       expect succeeded = 1
+      note "n0 read the request as one line of JSON, and printed its reply as another."  # TRY Crash a node, send it a request, and wait for the timeout.
   - name: Partitioned counter
     id: partitioned-counter
     description: Both sides of a partition keep counting. When the network heals, the nodes merge their counts.
@@ -69,16 +63,13 @@ scenarios:
     settings: [rate, loss]
     panels: [cluster]
     rules: [Example node adds to the counter]
-    opens: count(*.status = running) = 3 and messages = none
-    moments: [network.partitioned, counters-differ, network.healed, counters-agree]
-    result: One side added 4 and the other added 3. After healing, every node has 7.
-    try: Partition the network again, add on both sides, and heal it.
     script: |
       topic maelstrom
       servers 3
       workload g-counter
       rate 0
       run 1 ms
+      note "Both sides of a partition keep counting. When the network heals, the nodes merge their counts." auto
       partition n0 n1 | n2
       add n2 4
       run 200 ms
@@ -87,6 +78,7 @@ scenarios:
       heal
       run until same(*.state.value)
       expect n2.state.value = 7
+      note "One side added 4 and the other added 3. After healing, every node has 7."  # TRY Partition the network again, add on both sides, and heal it.
   - name: Stale read
     id: stale-read
     description: A backup that cannot reach the primary answers from its own replica.
@@ -94,10 +86,6 @@ scenarios:
     settings: [rate, timeout]
     panels: [cluster, history]
     rules: [Example backup receives a request]
-    opens: succeeded = 1 and messages = none
-    moments: [network.partitioned, {at: maelstrom.acknowledged, label: x=2 written}, {at: maelstrom.stale_fallback, label: n2 answers alone}, {at: maelstrom.answered, label: Stale read}]
-    result: The read began after x=2 was acknowledged, so returning 1 is not linearizable.
-    try: Fix the flaw, and read again. n2 now returns an error instead.
     script: |
       topic maelstrom
       servers 3
@@ -107,12 +95,14 @@ scenarios:
       run 1 ms
       write n0 x=1
       run 50 ms
+      note "A backup that cannot reach the primary answers from its own replica." auto
       partition n0 n1 | n2
       write n0 x=2
       run 50 ms
       read n2 x
       run until pending = 0
       expect n2.response = 1
+      note "The read began after x=2 was acknowledged, so returning 1 is not linearizable."  # TRY Fix the flaw, and read again. n2 now returns an error instead.
 actions:
   - verb: request
     label: Send a request
@@ -219,18 +209,33 @@ rules:
       - text: "on timeout: ask every higher node"
       - text: "if one answers: become a follower"
       - text: "otherwise: become the leader"
-milestones:
-  - {event: flaw.switched, label: Code changed, headline: "The nodes now run different code."}
-  - {event: maelstrom.requested, label: "Request to {server}", headline: ["{client} sends “{request}” to {server}.", "{client} sends a request to {server}."]}
-  - {event: maelstrom.acknowledged, label: "{server} responds", headline: ["{server} acknowledges “{request}”.", "{server} acknowledges {client}'s request."]}
-  - {event: maelstrom.timed_out, label: "{client} times out", headline: "{client} times out waiting for {server}."}
-  - {event: maelstrom.recovering, label: Recovery}
-  - {event: maelstrom.checking, label: Final check, headline: "The clients send a final {type}."}
-  - {event: maelstrom.finished, label: Complete}
+events:
+  - {event: flaw.switched, label: Code changed, title: The nodes now run different code.}
+  - event: maelstrom.requested
+    label: "Request to {server}"
+    title: ["{client} sends “{request}” to {server}.", "{client} sends a request to {server}."]
+  - event: maelstrom.acknowledged
+    label: "{server} responds"
+    title: ["{server} acknowledges “{request}”.", "{server} acknowledges {client}'s request."]
+  - event: maelstrom.timed_out
+    label: "{client} times out"
+    title: "{client} times out waiting for {server}."
+    causes:
+      - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+  - event: maelstrom.recovering
+    label: Recovery
+    causes:
+      - {after: []}
+  - event: maelstrom.checking
+    label: Final check
+    title: "The clients send a final {type}."
+    causes:
+      - {after: []}
+  - event: maelstrom.finished
+    label: Complete
+    causes:
+      - {after: []}
   - {event: maelstrom.failed, label: "{server} fails"}
-causes:
-  - {events: maelstrom.timed_out, after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
-  - {events: [maelstrom.recovering, maelstrom.checking, maelstrom.finished]}
 servers-label: Nodes
 situations:
   - id: gossip-lost
@@ -240,13 +245,13 @@ situations:
     since: maelstrom.requested
     tone: trouble
     label: Message lost
-    headline: The network loses a message from {from} to {to}.
+    say: The network loses a message from {from} to {to}.
     why: The sender is not told. It can only notice that no acknowledgment arrives.
   - id: new-value
     after: maelstrom.received
     if: dial.program = example and event.type = broadcast and not same(*.state.values)
     label: "{server} has the value"
-    headline: "{server} stores the value, and must now spread it."
+    say: "{server} stores the value, and must now spread it."
     why: It gossips only to its neighbors, which the Topology setting assigns.
   - id: all-values
     after: maelstrom.received
@@ -254,25 +259,25 @@ situations:
     if: same(*.state.values) and count(*.status != running) = 0
     tone: recovery
     label: All nodes agree
-    headline: Every node now has the same values.
+    say: Every node now has the same values.
     why: Each node passes new values on to its neighbors, which acknowledge them with gossip_ok.
   - id: relayed
     after: maelstrom.received
     if: dial.program = example and event.type = gossip
     label: Gossip reaches {server}
-    headline: Gossip from {sender} reaches {server}.
+    say: Gossip from {sender} reaches {server}.
     why: If the value is new, {server} stores it and passes it on to its other neighbors.
   - id: retransmit
     after: maelstrom.woke
     if: dial.program = example and (dial.workload = broadcast or dial.workload = g-set)
     label: "{server} retransmits"
-    headline: "{server} has no acknowledgment, so it retransmits."
+    say: "{server} has no acknowledgment, so it retransmits."
     why: It cannot tell whether its gossip or the reply went missing.
   - id: echo
     after: maelstrom.received
     if: dial.program = example and event.type = echo
     label: "{server} replies"
-    headline: "{server} reads the request and prints echo_ok."
+    say: "{server} reads the request and prints echo_ok."
     why: The reply's in_reply_to field repeats the request's msg_id.
   - id: counters-differ
     after: maelstrom.received
@@ -280,7 +285,7 @@ situations:
     while: partition != none and not same(*.state.value)
     tone: trouble
     label: Counters diverge
-    headline: The nodes disagree about the total.
+    say: The nodes disagree about the total.
     why: Each side keeps accepting additions, but no counts cross the partition.
   - id: counters-agree
     after: maelstrom.received
@@ -288,5 +293,5 @@ situations:
     while: same(*.state.value) and flaws = none and count(*.status != running) = 0
     tone: recovery
     label: Counters converge
-    headline: Every node now has the same total, <n0.state.value>.
+    say: Every node now has the same total, <n0.state.value>.
     why: The nodes resend all their counts every second, which makes up for lost messages.

@@ -6,14 +6,13 @@ scenarios:
     settings: [arrivals, timeout]
     panels: [trace, services]
     rules: [A service receives a request, A service calls another service, A service finishes]
-    moments: [trace-starts, async-call, traced]
-    result: The trace shows that the user waited for every service except mail.
-    try: Slow down mail, and send a request. Does the user wait longer?
     script: |
       topic observe
+      note "One purchase passes through five services. Its trace is a timeline of the work that each one does." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect trace.1 contains mail and not (critical.1 contains mail)
+      note "The trace shows that the user waited for every service except mail."  # TRY Slow down mail, and send a request. Does the user wait longer?
   - name: Slow service
     id: slow-service
     description: One service and its network links are ten times slower than usual. Follow the critical path to find that service.
@@ -21,16 +20,14 @@ scenarios:
     settings: [timeout, arrivals]
     panels: [trace, services]
     rules: [A service receives a request, A service calls another service, A service finishes, Find the critical path]
-    moments: [trace-starts, long-span, slow-request]
-    opens: step >= 1
-    result: The front and cart spans are long mainly because they wait for stock.
-    try: Fix stock, and send another request.
     script: |
       topic observe
       slow stock x10
+      note "One service and its network links are ten times slower than usual. Follow the critical path to find that service." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect blame.1 = stock
+      note "The front and cart spans are long mainly because they wait for stock."  # TRY Fix stock, and send another request.
   - name: Missing header
     id: missing-header
     description: The cart service does not propagate the traceparent header, so stock starts a separate trace.
@@ -38,15 +35,14 @@ scenarios:
     settings: [propagation, arrivals]
     panels: [trace, services]
     rules: [A service receives a request, A service calls another service, A service finishes]
-    moments: [trace-starts, broken-trace, observe.answered]
-    result: The trace has no span for stock, so it blames cart for stock's time.
-    try: Fix cart, and send another request.
     script: |
       topic observe
       propagation cart off
+      note "The cart service does not propagate the traceparent header, so stock starts a separate trace." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect blame.1 = cart and not (trace.1 contains stock)
+      note "The trace has no span for stock, so it blames cart for stock's time."  # TRY Fix cart, and send another request.
   - name: Clock skew
     id: clock-skew
     description: The pay service's clock is 200 ms behind, so the log shows the payment before the order. The tracer also gets the critical path wrong.
@@ -54,15 +50,14 @@ scenarios:
     settings: [offset, arrivals]
     panels: [log, services]
     rules: [A service receives a request, A service calls another service, A service finishes]
-    moments: [{at: observe.requested, label: Order placed}, skewed-log, observe.answered]
-    result: Sorted by timestamp, the log shows the payment before the order.
-    try: Fix pay's clock, and send another request.
     script: |
       topic observe
       offset pay -200 ms
+      note "The pay service's clock is 200 ms behind, so the log shows the payment before the order. The tracer also gets the critical path wrong." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect log.1 = pay front cart stock mail
+      note "Sorted by timestamp, the log shows the payment before the order."  # TRY Fix pay's clock, and send another request.
   - name: Failing payments
     id: failing-payments
     description: Half of all payments start to fail. An alert should page an engineer before the error budget runs out. So far, its windows hold only seconds of traffic.
@@ -71,20 +66,17 @@ scenarios:
     settings: [alert, objective, arrivals]
     panels: [alerts, services, budget]
     rules: [A service finishes, Burn-rate alert, The alert changes state]
-    moments: [{at: observe.failed, label: Payment fails}, errors, paging]
-    opens: time >= 8 s
-    result: The alert paged an engineer while over 99% of the budget was left.
-    try: Fix pay, and watch how slowly the burn rate falls.
     script: |
       topic observe
       arrivals 5
       alert burn-rate
       run 8 s
       errors pay 50 %
+      note "Half of all payments start to fail. An alert should page an engineer before the error budget runs out. So far, its windows hold only seconds of traffic." auto
       run until page = firing
       run 100 ms
       expect budget > 0.99
-
+      note "The alert paged an engineer while over 99% of the budget was left."  # TRY Fix pay, and watch how slowly the burn rate falls.
 actions:
   - verb: request
     label: Send a request
@@ -228,31 +220,38 @@ rules:
         events: [observe.paged]
       - text: "stops firing: resolve the alert"
         events: [observe.calmed]
-milestones:
-  - {event: observe.failed, with: request, label: Service fails, headline: "The {service} service fails on request {request}."}
-  - {event: observe.gave_up, label: Timeout, headline: "The {service} service times out after {time}."}
-  - {event: observe.answered, label: Response, headline: ["Request {request} ends after {time}.", "The request ends after {time}."]}
-  - {event: observe.refused, label: Error, headline: ["Request {request} fails after {time}.", "The request fails after {time}."]}
-  - {event: observe.paged, label: Page}
-  - {event: observe.ticketed, label: Ticket}
-  - {event: observe.calmed, label: Alert resolves}
-  - {event: observe.tried_out, label: Alert tested, headline: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}."}
+events:
+  - event: observe.failed
+    tell: never
+    cases:
+      - {with: request, label: Service fails, title: "The {service} service fails on request {request}."}
+  - {event: observe.gave_up, label: Timeout, title: "The {service} service times out after {time}."}
+  - {event: observe.answered, tell: never, label: Response, title: ["Request {request} ends after {time}.", "The request ends after {time}."]}
+  - {event: observe.refused, tell: never, label: Error, title: ["Request {request} fails after {time}.", "The request fails after {time}."]}
+  - event: observe.paged
+    label: Page
+    if: page = firing
+    causes:
+      - {after: observe.refused}
+  - event: observe.ticketed
+    label: Ticket
+    if: ticket = firing
+    causes:
+      - {after: observe.refused}
+  - event: observe.calmed
+    label: Alert resolves
+    causes:
+      - {after: [observe.paged, observe.ticketed]}
+  - {event: observe.tried_out, label: Alert tested, title: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}."}
   - {event: observe.requested, label: "Request {request}"}
-sentences:
-  - {events: observe.paged, if: "page = firing"}
-  - {events: observe.ticketed, if: "ticket = firing"}
-causes:
-  - {events: [observe.paged, observe.ticketed], after: observe.refused}
-  - {events: observe.calmed, after: [observe.paged, observe.ticketed]}
 servers-label: Services
-routine: [observe.failed, observe.answered, observe.refused]
 situations:
   - id: paging
     after: observe.paged
     while: page = firing
     tone: trouble
     label: Engineer paged
-    headline: The alert is firing, so an engineer must investigate.
+    say: The alert is firing, so an engineer must investigate.
     why: Too many of the requests in its window have failed.
   - id: broken-trace
     after: observe.torn
@@ -261,7 +260,7 @@ situations:
     since: dial.turned
     tone: trouble
     label: Trace breaks
-    headline: One request is now split across separate traces.
+    say: One request is now split across separate traces.
     why: The time spent in {service} no longer appears under the span that called it.
   - id: skewed-log
     after: observe.began
@@ -270,7 +269,7 @@ situations:
     since: dial.turned
     tone: trouble
     label: Log out of order
-    headline: The log puts the payment before the order that caused it.
+    say: The log puts the payment before the order that caused it.
     why: Each service takes timestamps from its own clock, and the clocks disagree.
   - id: errors
     after: observe.refused
@@ -280,14 +279,14 @@ situations:
     since: [dial.turned, server.restarted]
     tone: trouble
     label: Users see errors
-    headline: Failed requests have used some of the error budget.
+    say: Failed requests have used some of the error budget.
     why: The budget is how many requests may fail. The burn rate is how fast it is spent.
   - id: slow-request
     after: observe.answered
     if: took.{request} > 500
     tone: trouble
     label: Bottleneck found
-    headline: Request {request} was slow, and its trace points to <blame.{request}>.
+    say: Request {request} was slow, and its trace points to <blame.{request}>.
     why: That service has the most time on the critical path.
   - id: slow-requests
     after: observe.answered
@@ -297,7 +296,7 @@ situations:
     since: [dial.turned, server.slowed]
     tone: trouble
     label: Slow requests
-    headline: Several requests have taken more than 500 ms.
+    say: Several requests have taken more than 500 ms.
     why: The critical path of each trace shows which service caused the delay.
   - id: fast-again
     after: observe.answered
@@ -305,38 +304,38 @@ situations:
     if: took.{request} < 300
     tone: recovery
     label: Fast again
-    headline: Request {request} takes only {time}.
+    say: Request {request} takes only {time}.
     why: Nothing on its critical path held it up for long.
   - id: long-span
     after: observe.ended
     if: requests = 1 and event.service = stock and stock.p50 > 300
     tone: trouble
     label: A long span
-    headline: The stock service finally responds.
+    say: The stock service finally responds.
     why: It calls no other service, so its whole span is its own work.
   - id: trace-starts
     after: observe.requested
     if: requests = 1 and dial.sampling = all and dial.offset = front 0 ms
     label: Trace starts
-    headline: A trace follows this request through the services.
+    say: A trace follows this request through the services.
     why: "Each service records a span: the start and end of its part of the request."
   - id: child-span
     after: observe.began
     if: requests = 1 and dial.sampling = all and dial.offset = front 0 ms and event.service = cart and trace.1 = front cart
     label: Child span
-    headline: The cart service adds its span to the same trace.
+    say: The cart service adds its span to the same trace.
     why: The call from front carried the trace ID in its traceparent header.
   - id: async-call
     after: observe.asked
     if: requests = 1 and dial.sampling = all and event.other = mail and log.1 = front cart stock pay and trace.1 contains stock and stock.p50 < 300
     label: Async call
-    headline: The pay service calls mail, but does not wait for it.
+    say: The pay service calls mail, but does not wait for it.
     why: An asynchronous call adds nothing to the user's latency.
   - id: traced
     after: observe.answered
     if: dial.arrivals = none and critical.{request} contains stock
     label: Response
-    headline: The user gets a response after {time}.
+    say: The user gets a response after {time}.
     why: The critical path is the work that the response had to wait for.
   - id: steady
     after: observe.answered
@@ -345,5 +344,5 @@ situations:
     times: 5
     since: [observe.refused, observe.failed, observe.gave_up, server.crashed, server.slowed]
     label: No errors
-    headline: Requests are completing without errors.
+    say: Requests are completing without errors.
     why: Each one adds to the metrics, and leaves a trace if it is sampled.

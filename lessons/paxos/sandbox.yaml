@@ -1,4 +1,4 @@
-# How the sandbox presents Paxos. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents Paxos. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: A chosen value is final
     id: a-chosen-value-is-final
@@ -7,18 +7,17 @@ scenarios:
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
-    moments: [phase-1, phase-2, final, late-rival, value-kept]
-    result: P2 wanted y, but it found x in phase 1, so both proposers agree on x.
-    try: Crash an acceptor, and propose another value. Can it replace x?
     script: |
       topic paxos
       learners 0
       seed 1
+      note "Three acceptors must agree on one value and never change it. Proposer P1 wants x. A moment later, its rival P2 will try to get y chosen instead." auto
       propose P1 x
       run until messages = none
       propose P2 y
       run until messages = none
       expect chosen = x and P2.value = x
+      note "P2 wanted y, but it found x in phase 1, so both proposers agree on x."  # TRY Crash an acceptor, and propose another value. Can it replace x?
   - name: One proposer
     id: one-proposer
     description: Three acceptors must agree on one value and never change it. Proposer P1 first checks for an earlier value, and then proposes x. Learner L1 hears the result.
@@ -26,16 +25,15 @@ scenarios:
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
-    moments: [phase-1, first-promise, phase-2, final, paxos.learned]
-    result: A majority accepted x. Every later majority overlaps it, so x can never change.
-    try: Propose two more values. Can either replace x?
     script: |
       topic paxos
       proposers 1
       seed 1
+      note "Three acceptors must agree on one value and never change it. Proposer P1 first checks for an earlier value, and then proposes x. Learner L1 hears the result." auto
       propose P1 x
       run until messages = none
       expect chosen = x
+      note "A majority accepted x. Every later majority overlaps it, so x can never change."  # TRY Propose two more values. Can either replace x?
   - name: Dueling proposers
     id: dueling-proposers
     description: Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value.
@@ -43,18 +41,17 @@ scenarios:
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Acceptor receives a lower ballot, Proposer receives Reject(b)]
-    moments: [duel, paxos.chosen, paxos.abandoned, paxos.value_adopted]
-    result: P1 lost the race and adopted y, so both proposers agree.
-    try: Propose two more values. Can either replace y?
     script: |
       topic paxos
       backoff on
       seed 3
+      note "Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value." auto
       propose P1 x
       run 12 ms
       propose P2 y
       run until P1.phase = done and P2.phase = done
       expect chosen = y and P1.value = y
+      note "P1 lost the race and adopted y, so both proposers agree."  # TRY Propose two more values. Can either replace y?
   - name: A late proposer
     id: a-late-proposer
     description: P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough.
@@ -62,9 +59,6 @@ scenarios:
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
-    moments: [paxos.prepared, paxos.value_adopted, {at: paxos.done, label: x confirmed}]
-    result: P2 wanted y, but A5 reported x, so x stays chosen.
-    try: Crash A5, and propose again. Every quorum still finds x.
     script: |
       topic paxos
       acceptors 5
@@ -73,11 +67,13 @@ scenarios:
       given A3 accepted=1.P1=x
       given A5 accepted=1.P1=x
       seed 1
+      note "P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough." auto
       propose P2 y
       drop prepare P2->A1
       drop prepare P2->A3
       run until P2.phase = done
       expect chosen = x and P2.value = x
+      note "P2 wanted y, but A5 reported x, so x stays chosen."  # TRY Crash A5, and propose again. Every quorum still finds x.
   - name: Two acceptors crash
     id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.
@@ -85,19 +81,18 @@ scenarios:
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
-    moments: [server.crashed, {at: phase-2, label: 3 of 5 promise}, final]
-    result: Three of five acceptors were enough to choose x.
-    try: Crash a third acceptor, and propose again.
     script: |
       topic paxos
       proposers 1
       acceptors 5
       seed 3
+      note "Three of five acceptors are still a quorum, so a value is chosen." auto
       propose P1 x
       crash A4
       crash A5
       run until P1.phase = done
       expect chosen = x
+      note "Three of five acceptors were enough to choose x."  # TRY Crash a third acceptor, and propose again.
   - name: Multi-Paxos
     id: multi-paxos
     description: A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log.
@@ -105,14 +100,12 @@ scenarios:
     settings: [proposers, acceptors, backoff]
     panels: [cluster, slots]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader]
-    moments: [paxos.leading, paxos.chosen, paxos.chosen, paxos.chosen]
-    result: One round of phase 1 served all three slots.
-    try: Propose a value, and watch it skip phase 1.
     script: |
       topic paxos
       proposers 1
       multi on
       seed 1
+      note "A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log." auto
       propose P1 a
       settle
       propose P1 b
@@ -120,6 +113,7 @@ scenarios:
       propose P1 c
       run until L1.executed = 3
       expect P1.ballot = 1.P1
+      note "One round of phase 1 served all three slots."  # TRY Propose a value, and watch it skip phase 1.
   - name: Replacing acceptors
     id: replacing-acceptors
     description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.
@@ -127,9 +121,6 @@ scenarios:
     settings: [acceptors, alpha]
     panels: [cluster, slots]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader, Reconfiguration]
-    moments: [paxos.leading, paxos.reconfigured, paxos.chosen, paxos.chosen]
-    result: A command in the log made A3, A4 and A5 the acceptors for slot 4.
-    try: Crash A1 and A2, and propose a value.
     script: |
       topic paxos
       proposers 1
@@ -138,12 +129,14 @@ scenarios:
       alpha 2
       members 3
       seed 1
+      note "The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4." auto
       propose P1 a
       propose P1 A3+A4+A5
       propose P1 b
       propose P1 c
       run until chosen.4 = c
       expect members.4 = A3 A4 A5
+      note "A command in the log made A3, A4 and A5 the acceptors for slot 4."  # TRY Crash A1 and A2, and propose a value.
 actions:
   - verb: propose
     label: Propose a value
@@ -331,58 +324,60 @@ rules:
         with: gap
         values: "slot {slot} waits"
         flaws: [ignores-alpha]
-milestones:
+events:
   - {event: paxos.proposed, label: ["{proposer} gets {value}", New value]}
-  - {event: paxos.prepared, label: "Ballot {ballot}", headline: ["{proposer} asks the acceptors to promise ballot {ballot}.", "{proposer} starts ballot {ballot}."]}
-  - {event: paxos.refused, flawed: yes, label: "{acceptor} rejects {ballot}"}
-  - {event: paxos.refused, label: "{acceptor} rejects {ballot}", headline: ["{acceptor} promised {promised}, so it rejects ballot {ballot}.", "{acceptor} rejects ballot {ballot}."]}
+  - event: paxos.prepared
+    label: "Ballot {ballot}"
+    title: ["{proposer} asks the acceptors to promise ballot {ballot}.", "{proposer} starts ballot {ballot}."]
+    say: ["{proposer} starts ballot {ballot} for slots {instances}.", "{proposer} starts ballot {ballot}."]
+    if: "{proposer}.phase = preparing and {proposer}.ballot = {ballot}"
+    causes:
+      - {after: [paxos.abandoned, paxos.proposed]}
+  - event: paxos.refused
+    label: "{acceptor} rejects {ballot}"
+    title: ["{acceptor} promised {promised}, so it rejects ballot {ballot}.", "{acceptor} rejects ballot {ballot}."]
+    cases:
+      - {flawed: yes, label: "{acceptor} rejects {ballot}"}
   - event: paxos.value_adopted
+    label: ["{proposer} adopts {value}", Value adopted]
+    title: ["Quorums overlap at {overlap}: {proposer} must propose {value}, not {own}.", "The quorums overlap at {overlap}, so {proposer} must propose {value}.", "Quorums overlap at {overlap}, so {proposer} adopts {value}.", "{proposer} must propose {value}, not {own}.", "{value} may already be chosen, so {proposer} must propose {value}.", "{proposer} must propose {value}."]
     overlaps: paxos.chosen
-    label:
-      - "{proposer} adopts {value}"
-      - Value adopted
-    headline:
-      - "Quorums overlap at {overlap}: {proposer} must propose {value}, not {own}."
-      - "The quorums overlap at {overlap}, so {proposer} must propose {value}."
-      - "Quorums overlap at {overlap}, so {proposer} adopts {value}."
-      - "{proposer} must propose {value}, not {own}."
-      - "{value} may already be chosen, so {proposer} must propose {value}."
-      - "{proposer} must propose {value}."
-  - {event: paxos.issued, with: slot, label: ["{proposer} proposes {value}", Proposal], headline: "{proposer} proposes {value} for slot {slot}."}
-  - {event: paxos.issued, label: ["{proposer} proposes {value}", Proposal], headline: ["{proposer} has a quorum of promises and proposes {value}.", "{proposer} proposes {value}."]}
-  - {event: paxos.abandoned, label: "{ballot} abandoned", headline: ["{acceptor} promised a higher ballot, so {proposer} abandons {ballot}.", "{proposer} abandons ballot {ballot}."]}
-  - {event: paxos.chosen, flawed: yes, label: ["{value} chosen", Value chosen], headline: "{value} counts as chosen with only {votes} of {acceptors} {acceptors|vote|votes}."}
+    say: "{proposer} must propose {value}, not {own}."
+    if: "{proposer}.phase = accepting and {proposer}.value = {value}"
+  - event: paxos.issued
+    label: ["{proposer} proposes {value}", Proposal]
+    title: ["{proposer} has a quorum of promises and proposes {value}.", "{proposer} proposes {value}."]
+    if: "{proposer}.phase = accepting and {proposer}.ballot = {ballot}"
+    sends: yes
+    cases:
+      - {with: slot, label: ["{proposer} proposes {value}", Proposal], title: "{proposer} proposes {value} for slot {slot}.", if: "{proposer}.phase = accepting and {proposer}.ballot = {ballot}", sends: yes}
+  - event: paxos.abandoned
+    label: "{ballot} abandoned"
+    title: ["{acceptor} promised a higher ballot, so {proposer} abandons {ballot}.", "{proposer} abandons ballot {ballot}."]
   - event: paxos.chosen
-    with: slot
-    label:
-      - "{value} chosen"
-      - "Slot {slot} chosen"
-    headline: ["A quorum accepted {value}, so it is chosen in slot {slot}.", "{value} is chosen in slot {slot}."]
-  - {event: paxos.chosen, label: ["{value} chosen", Value chosen], headline: ["{votes} of {acceptors} {acceptors|acceptor|acceptors} accepted {value}, so it is chosen.", "{value} is chosen."]}
-  - {event: paxos.learned, label: ["{learner} learns {value}", Value learned]}
-  - {event: paxos.leading, label: "{proposer} leads"}
-  - {event: paxos.reconfigured, label: New members, headline: ["{members} take over from slot {first}.", "New acceptors take over from slot {first}."]}
-  - {event: paxos.decided_by_hand, label: Your decision, headline: "{node} follows your decision."}
+    label: ["{value} chosen", Value chosen]
+    title: ["{votes} of {acceptors} {acceptors|acceptor|acceptors} accepted {value}, so it is chosen.", "{value} is chosen."]
+    if: "chosen contains {value}"
+    cases:
+      - {flawed: yes, with: slot, label: ["{value} chosen", Value chosen], title: "{value} counts as chosen with only {votes} of {acceptors} {acceptors|vote|votes}.", if: "chosen.{slot} contains {value}"}
+      - {flawed: yes, label: ["{value} chosen", Value chosen], title: "{value} counts as chosen with only {votes} of {acceptors} {acceptors|vote|votes}.", if: "chosen contains {value}"}
+      - {with: slot, label: ["{value} chosen", "Slot {slot} chosen"], title: ["A quorum accepted {value}, so it is chosen in slot {slot}.", "{value} is chosen in slot {slot}."], if: "chosen.{slot} contains {value}"}
+  - event: paxos.learned
+    label: ["{learner} learns {value}", Value learned]
+    cases:
+      - {with: slot, label: ["{learner} learns {value}", Value learned], if: "{learner}.learned.{slot} = {value}"}
+  - {event: paxos.leading, label: "{proposer} leads", if: "{proposer}.phase != idle and {proposer}.ballot = {ballot}"}
+  - {event: paxos.reconfigured, label: New members, title: ["{members} take over from slot {first}.", "New acceptors take over from slot {first}."]}
+  - {event: paxos.decided_by_hand, label: Your decision, title: "{node} follows your decision."}
   - {event: paxos.sent_by_hand, label: Request sent}
-sentences:
-  - {events: paxos.prepared, say: ["{proposer} starts ballot {ballot} for slots {instances}.", "{proposer} starts ballot {ballot}."], while: "{proposer}.phase = preparing and {proposer}.ballot = {ballot}"}
-  - {events: paxos.promised, with: value, afterward: ["{acceptor} promises ballot {ballot}, and reports that it accepted {value}."], if: "{acceptor}.promised = {ballot}"}
-  - {events: paxos.promised, if: "{acceptor}.promised = {ballot}"}
-  - {events: paxos.promise_counted, if: "{proposer}.ballot = {ballot}"}
-  - {events: paxos.issued, sends: yes, while: "{proposer}.phase = accepting and {proposer}.ballot = {ballot}"}
-  - {events: paxos.value_adopted, say: ["{proposer} must propose {value}, not {own}."], while: "{proposer}.phase = accepting and {proposer}.value = {value}"}
-  - {events: paxos.leading, while: "{proposer}.phase != idle and {proposer}.ballot = {ballot}"}
-  - {events: paxos.chosen, with: slot, while: "chosen.{slot} contains {value}"}
-  - {events: paxos.chosen, while: "chosen contains {value}"}
-  - {events: paxos.learned, with: slot, while: "{learner}.learned.{slot} = {value}"}
+  - {event: paxos.promised, if: "{acceptor}.promised = {ballot}"}
+  - {event: paxos.promise_counted, if: "{proposer}.ballot = {ballot}"}
 messages:
   - {kind: prepare, name: Prepare}
   - {kind: promise, name: Promise}
   - {kind: accept, name: Accept}
   - {kind: accepted, name: Accepted}
   - {kind: nack, name: Reject}
-causes:
-  - {events: paxos.prepared, after: [paxos.abandoned, paxos.proposed]}
 situations:
   - id: livelock
     after: paxos.abandoned
@@ -391,28 +386,28 @@ situations:
     since: [server.crashed, network.partitioned]
     tone: trouble
     label: Livelock
-    headline: "Livelock: the proposers keep interrupting each other."
+    say: "Livelock: the proposers keep interrupting each other."
     why: Each higher ballot blocks the one before it, so nothing is chosen.
   - id: livelock-ends
     after: paxos.chosen
     follows: livelock
     tone: recovery
     label: Livelock ends
-    headline: The livelock is over, and {value} is chosen.
+    say: The livelock is over, and {value} is chosen.
     why: One ballot finished before a higher one could block it.
   - id: duel
     after: paxos.prepared
     if: chosen = none and flaws = none and (count(*.phase = preparing) >= 2 or count(*.phase = accepting) >= 1)
     times: 1
     label: Rival ballots
-    headline: "{proposer} competes with another proposer's ballot."
+    say: "{proposer} competes with another proposer's ballot."
     why: An acceptor that promises the higher ballot rejects the lower one.
   - id: no-quorum
     after: [paxos.promise_counted, network.lost, network.dropped]
     while: messages = none and count(*.phase = preparing) >= 1
     tone: trouble
     label: No quorum
-    headline: A ballot is stuck without enough promises.
+    say: A ballot is stuck without enough promises.
     why: No more responses are on their way, so phase 2 cannot begin.
   - id: quorum-returns
     after: paxos.chosen
@@ -421,21 +416,21 @@ situations:
     label:
       - "{value} chosen"
       - Value chosen
-    headline: Enough acceptors have responded, and {value} is chosen.
+    say: Enough acceptors have responded, and {value} is chosen.
   # The two phases are explained only in small runs, which have little else to tell.
   - id: phase-1
     after: paxos.prepared
     if: (dial.proposers = 1 or dial.learners = 0) and dial.multi = off and flaws = none and event.ballot = 1.P1
     times: 1
     label: Phase 1
-    headline: "Phase 1: {proposer} asks the acceptors for promises."
+    say: "Phase 1: {proposer} asks the acceptors for promises."
     why: It must learn whether a value was already accepted. Each attempt is a numbered ballot, and 1.P1 is P1's first.
   - id: first-promise
     after: paxos.promised
     follows: phase-1
     if: "{acceptor}.accepted = none and flaws = none"
     label: First promise
-    headline: "{acceptor} promises to reject any ballot below {ballot}."
+    say: "{acceptor} promises to reject any ballot below {ballot}."
     why: This shuts out any rival with a lower ballot. {acceptor} also reports that it has not accepted any value yet.
   - id: phase-2
     after: paxos.issued
@@ -443,7 +438,7 @@ situations:
     if: count(*.accepted != none) = 0 and dial.quorum1 = majority and flaws = none
     while: "{proposer}.phase = accepting and {proposer}.ballot = 1.P1 and chosen = none"
     label: Phase 2
-    headline: "Phase 2: {proposer} asks the acceptors to accept {value}."
+    say: "Phase 2: {proposer} asks the acceptors to accept {value}."
     why: A majority, or quorum, has promised. None of them reported an earlier value, so {proposer} may use its own.
   - id: final
     after: paxos.chosen
@@ -454,21 +449,21 @@ situations:
     label:
       - "{value} chosen"
       - Value chosen
-    headline: A majority has accepted {value}, so it is chosen.
+    say: A majority has accepted {value}, so it is chosen.
     why: Any two majorities overlap, so a later ballot will find {value} in phase 1 and must keep it.
   - id: late-rival
     after: paxos.prepared
     follows: final
     if: event.ballot = 1.P2 and dial.together = off and flaws = none and chosen != none
     label: A rival arrives
-    headline: "{proposer} has its own value, but must run phase 1 first."
+    say: "{proposer} has its own value, but must run phase 1 first."
     why: It does not know that <chosen> is already chosen. Ballots in the same round are ordered by proposer, so 1.P2 outranks 1.P1.
   - id: value-reported
     after: paxos.promised
     follows: late-rival
     if: "{acceptor}.accepted != none and event.ballot = 1.P2 and flaws = none and broken = none"
     label: Value reported
-    headline: "{acceptor} promises, and reports that it accepted <chosen>."
+    say: "{acceptor} promises, and reports that it accepted <chosen>."
     why: A promise always includes the last value that the acceptor has accepted.
   - id: value-kept
     after: paxos.value_adopted
@@ -478,5 +473,5 @@ situations:
     label:
       - "{proposer} adopts {value}"
       - Value adopted
-    headline: "{proposer} gives up its own value, so {value} stays chosen."
+    say: "{proposer} gives up its own value, so {value} stays chosen."
     why: Its majority overlaps the one that chose {value}, so at least one promise had to report {value}.

@@ -6,9 +6,6 @@ scenarios:
     settings: [arrivals, consumers, service]
     panels: [queue]
     rules: [Producer publishes a message, Idle consumer receives a message, Consumer processes a message]
-    moments: [{at: queue.published, label: First message}, first-ack, backlog, drained]
-    result: The queue absorbed a burst, and the producer never had to wait.
-    try: Crash a consumer, and watch the backlog grow.
     script: |
       topic queue
       style queue
@@ -16,10 +13,12 @@ scenarios:
       arrivals 3
       service 500 ms
       visibility 3 s
+      note "A producer sends messages in bursts. A queue holds them until one of two consumers is free." auto
       run until waiting >= 5
       run until waiting = 0
       run 500 ms
       expect available = 1 and latency = 0 ms
+      note "The queue absorbed a burst, and the producer never had to wait."  # TRY Crash a consumer, and watch the backlog grow.
   - name: Consumer crashes
     id: consumer-crashes
     description: W1 crashes before it acknowledges a message, so the queue redelivers it to W2.
@@ -28,19 +27,18 @@ scenarios:
     settings: [acknowledge, visibility]
     panels: [queue, log]
     rules: [Idle consumer receives a message, Consumer processes a message, Message times out or is returned]
-    moments: [server.crashed, queue.shown, redelivered]
-    result: The crash delayed the message, but did not lose it.
-    try: Set Acknowledge to Before processing, send a message, and crash W2 at once.
     script: |
       topic queue
       style queue
       service 800 ms
       visibility 3 s
+      note "W1 crashes before it acknowledges a message, so the queue redelivers it to W2." auto
       publish
       run 400 ms
       crash W1
       run until message-state.1 = done and in-flight = 0
       expect receives.1 = 2 and lost = 0
+      note "The crash delayed the message, but did not lose it."  # TRY Set Acknowledge to Before processing, send a message, and crash W2 at once.
   - name: Poison message
     id: poison-message
     description: Message 2 always fails, so it moves to the dead-letter queue after three attempts.
@@ -49,10 +47,6 @@ scenarios:
     settings: [receives, consumers]
     panels: [queue, log]
     rules: [Idle consumer receives a message, Consumer processes a message, Message times out or is returned]
-    moments: [{at: queue.failed, label: First failure}, poison, queue.dead]
-    opens: step >= 1
-    result: Message 2 is set aside, so it no longer wastes the consumers' time.
-    try: Fix the bug, and click Redrive to put the message back in the queue.
     script: |
       topic queue
       style queue
@@ -61,9 +55,11 @@ scenarios:
       receives 3
 
       poison 2
+      note "Message 2 always fails, so it moves to the dead-letter queue after three attempts." auto
       run until dead = 1
       run 600 ms
       expect receives.2 = 3
+      note "Message 2 is set aside, so it no longer wastes the consumers' time."  # TRY Fix the bug, and click Redrive to put the message back in the queue.
   - name: Too few partitions
     id: too-few-partitions
     description: A message's key (k1 to k6) picks one of two partitions. The third consumer stays idle while the backlog grows.
@@ -71,9 +67,6 @@ scenarios:
     settings: [partitions, consumers, arrivals]
     panels: [queue]
     rules: [Queue picks a partition, Idle consumer receives a message, Consumer processes a message]
-    moments: [{at: queue.published, label: First message}, backlog, idle-consumer]
-    result: With only two partitions, the third consumer cannot help.
-    try: Raise Partitions to 6, and watch W3 start working.
     script: |
       topic queue
       style queue
@@ -82,8 +75,10 @@ scenarios:
       keys 6
       arrivals 5
       service 500 ms
+      note "A message's key (k1 to k6) picks one of two partitions. The third consumer stays idle while the backlog grows." auto
       run until waiting >= 12
       expect W3.message = none
+      note "With only two partitions, the third consumer cannot help."  # TRY Raise Partitions to 6, and watch W3 start working.
   - name: Synchronous calls vs. a queue
     id: synchronous-calls-vs-a-queue
     description: W1 slows down. Synchronous calls time out, while the queue only builds a backlog.
@@ -92,21 +87,19 @@ scenarios:
     settings: [timeout, consumers, arrivals]
     panels: [calls, queue]
     rules: [Producer publishes a message, Service receives a call, Client times out]
-    moments: [server.slowed, backlog, timeouts]
-    opens: time >= 500 ms
-    result: Calls timed out, but the queue accepted every message.
-    try: Fix W1, and watch the backlog drain.
     script: |
       topic queue
       consumers 1
       timeout 2 s
       arrivals 5
 
-      run 1 s
+      run 500 ms
+      note "W1 slows down. Synchronous calls time out, while the queue only builds a backlog." auto
+      run 500 ms
       slow W1 x50
       run 3500 ms
       expect calls.available < 0.6 and queue.available = 1
-
+      note "Calls timed out, but the queue accepted every message."  # TRY Fix W1, and watch the backlog drain.
 actions:
   - {verb: publish, label: Send a message}
   - {verb: crash, label: Crash a server}
@@ -270,32 +263,29 @@ rules:
       - text: give up; the services keep working
         events: [queue.timed_out]
         values: "call {call}"
-milestones:
+events:
   - {event: queue.cured, label: Bug fixed}
-  - {event: queue.published, label: "Message {message} queued"}
-  - {event: queue.refused, label: "Message {message} rejected", headline: "The queue is full and rejects message {message}."}
+  - {event: queue.published, tell: never, label: "Message {message} queued"}
+  - {event: queue.refused, label: "Message {message} rejected", title: "The queue is full and rejects message {message}."}
   - {event: queue.blocked, label: "Message {message} blocked"}
   - {event: queue.turned_away, label: Producer gives up}
-  - {event: queue.done, label: "Message {message} done"}
+  - {event: queue.done, tell: never, label: "Message {message} done"}
   - {event: queue.done_again, label: "Duplicate of {message}"}
   - {event: queue.failed, label: "Message {message} fails"}
-  - {event: queue.shown, label: Visibility timeout, headline: "The visibility timeout for message {message} expires."}
-  - {event: queue.dead, label: Dead letter}
-  - {event: queue.redriven, label: Redrive, headline: A redrive moves dead letters back to the queue.}
+  - {event: queue.shown, label: Visibility timeout, title: "The visibility timeout for message {message} expires."}
+  - {event: queue.dead, label: Dead letter, if: dead >= 1}
+  - {event: queue.redriven, label: Redrive, title: A redrive moves dead letters back to the queue.}
   - {event: queue.lost, label: "Message {message} lost"}
-  - {event: queue.repartitioned, label: Repartitioned, headline: "The partition count changes from {before} to {after}."}
-  - {event: queue.out_of_order, label: Out of order}
-  - {event: queue.answered, label: "Call {call} returns"}
-  - {event: queue.call_failed, label: ["Call {call} fails", "{server} crashes"], headline: ["Call {call} fails at {server}.", "Call {call} fails."]}
-  - {event: queue.timed_out, label: "Call {call} times out"}
+  - {event: queue.repartitioned, label: Repartitioned, title: "The partition count changes from {before} to {after}."}
+  - event: queue.out_of_order
+    label: Out of order
+    causes:
+      - {after: queue.taken}
+  - {event: queue.answered, tell: never, label: "Call {call} returns"}
+  - {event: queue.call_failed, label: ["Call {call} fails", "{server} crashes"], title: ["Call {call} fails at {server}.", "Call {call} fails."]}
+  - {event: queue.timed_out, tell: never, label: "Call {call} times out"}
   - {event: queue.taken, label: "Message {message} taken"}
   - {event: queue.poisoned, label: Poison message}
-sentences:
-  - {events: queue.blocked, afterward: "Message {message} found the queue full."}
-  - {events: queue.dead, if: "dead >= 1"}
-causes:
-  - {events: queue.out_of_order, after: queue.taken}
-routine: [queue.published, queue.done, queue.answered, queue.timed_out]
 situations:
   - id: timeouts
     after: queue.timed_out
@@ -304,7 +294,7 @@ situations:
     since: queue.answered
     tone: trouble
     label: Calls time out
-    headline: Calls time out, while the queue still accepts messages.
+    say: Calls time out, while the queue still accepts messages.
     why: A caller waits for the whole chain. A producer waits only for the queue.
   - id: idle-consumer
     after: queue.published
@@ -313,7 +303,7 @@ situations:
     since: server.crashed
     tone: trouble
     label: Consumer idles
-    headline: Messages pile up, but W3 has nothing to do.
+    say: Messages pile up, but W3 has nothing to do.
     why: Each partition has only one consumer, and there are only two partitions.
   - id: backlog
     after: queue.published
@@ -321,7 +311,7 @@ situations:
     while: queue.waiting >= 1
     tone: trouble
     label: Backlog builds
-    headline: The queue is holding a backlog for the consumers.
+    say: The queue is holding a backlog for the consumers.
     why: For a while, messages arrived faster than they could be processed.
   - id: drained
     after: queue.taken
@@ -329,7 +319,7 @@ situations:
     if: queue.waiting = 0
     tone: recovery
     label: Backlog drains
-    headline: The consumers have caught up.
+    say: The consumers have caught up.
     why: The queue held the messages until a consumer was free.
   - id: poison
     after: queue.failed
@@ -337,20 +327,20 @@ situations:
     times: 2
     tone: trouble
     label: Fails again
-    headline: Message {message} fails again.
+    say: Message {message} fails again.
     why: A poison message fails at every consumer, so redelivery cannot help.
   - id: redelivered
     after: queue.done
     if: receives.{message} > 1
     tone: recovery
     label: Processed at last
-    headline: "{consumer} finishes message {message}, which was delivered <receives.{message}> times."
+    say: "{consumer} finishes message {message}, which was delivered <receives.{message}> times."
     why: The queue keeps each message until a consumer acknowledges it.
   - id: first-ack
     after: queue.acknowledged
     if: event.message = 1 and receives.1 = 1 and message-state.1 = done and dial.acknowledge = after and flaws = none
     label: First ack
-    headline: "{consumer} sends an ack, so the queue deletes message 1."
+    say: "{consumer} sends an ack, so the queue deletes message 1."
     why: An ack (acknowledgment) means “done”. If none came in time, the queue would hand the message out again.
   - id: steady
     after: queue.done
@@ -359,5 +349,5 @@ situations:
     times: 3
     since: [server.crashed, server.slowed, queue.failed, queue.refused, queue.blocked, queue.shown]
     label: Keeping up
-    headline: The consumers are keeping up with the producer.
+    say: The consumers are keeping up with the producer.
     why: Each takes a message, processes it, and then acknowledges it.

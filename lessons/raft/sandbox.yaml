@@ -1,45 +1,96 @@
-# How the sandbox presents Raft. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents Raft. See app/session/sandbox/README.md for the format.
 scenarios:
+  - name: Replacing a leader
+    id: replacing-a-leader
+    description: A cluster loses its leader twice, and keeps every write that it has confirmed.
+    actions: [request, crash, partition]
+    settings: [servers, election-timeout, loss]
+    panels: [cluster]
+    script: |
+      topic raft
+      servers 5
+      seed 38
+      latency 10..14 ms
+      timeout S1
+      settle
+      request S1 x=1
+      run 6 ms
+      expect leaders = S1 and count(S*.terms = none) = 4
+      note "Five servers keep the same **log** of writes, so that it survives crashes. One **leader** decides the order." at S1 hide term tally why "If every server applies the same writes in the same order, any of them can take over."
+      run until same(S*.commit) and S1.commit = 1
+      settle
+      run until messages != none
+      run 6 ms
+      note "This ring is an **election timer**. The leader's **heartbeats** refill it. Now click the leader to crash it." at S2 while "leaders = S1" offer "Crash the leader" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
+      run 50 ms
+      crash S1
+      run 148 ms
+      expect count(S*.role = follower) = 4
+      note "Without heartbeats, the timers run down. They are random, so usually one runs out first." at S4 why "With equal timers, all four servers would compete at once, and none would get enough votes."
+      run until count(S*.role = candidate) = 1
+      run 6 ms
+      expect S4.role = candidate and S4.term = 2
+      note "S4 starts a new **term**, number 2, and asks the others to elect it for that term." at S4 show term tally why "Terms only increase, so a server can always tell which of two leaders is newer."
+      run until count(S*.voted = S4) = 4
+      run 3 ms
+      expect leaders = none
+      note "Each server votes once per term, and only if the candidate's log is at least as up to date as its own." at S3 why "A candidate with an older log could erase a write that clients already rely on."
+      run until leaders != none
+      expect leaders = S4 and S4.term = 2
+      note "Three of five is a **majority**, so S4 wins. Only two votes are left for any rival." at S4 offer "Cut S4 off" why "Any two majorities share a server, and that server votes only once in a term."
+      settle
+      partition S4 | S1 S2 S3 S5
+      run until messages != none
+      run 6 ms
+      note "S4 keeps sending heartbeats, but they never get past the cut. To the others, it looks like a crash." at S4 why "S4 hears nothing either, so it cannot learn what the others decide."
+      run until count(S*.role = leader) = 2
+      run 6 ms
+      expect S2.role = leader and S2.term = 3 and S4.role = leader
+      note "The other three elect S2 in term 3. But S4 still thinks that it leads!" at S2 offer "Write to both" why "Three of five is still a majority, so the election does not need S4."
+      request S4 x=2
+      request S2 x=3
+      run until S2.commit = 2
+      expect S4.commit = 1
+      note "Both get a write. Only a write that a majority stores is **committed**, so x=2 is never confirmed." at S4 offer "Reconnect" why "S4 can reach only itself, and one copy is not a majority of five."
+      heal
+      run until S4.log = S2.log
+      expect S4.role = follower and S4.term = 3
+      note "Reconnected, S4 sees a higher term and steps down. Its unconfirmed write is replaced." at S4 try "make a tied vote" "timeout S3" "timeout S5" why "No client was told that x=2 succeeded, so no confirmed write is lost."
   - name: First election
     id: first-election
     description: Five servers need exactly one leader to order their writes. The ring around each server is a random timer. The first to time out asks for votes, and it needs three.
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster]
-    later-panels: [logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
-    moments: [raft.election_started, raft.leader_elected, steady]
-    result: S3 timed out first and won a majority. With one vote per term, no rival could win.
-    try: Crash S3, and see which server takes over.
     script: |
       topic raft
       servers 5
       seed 23
+      note "Five servers need exactly one leader to order their writes. The ring around each server is a random timer. The first to time out asks for votes, and it needs three." auto
       run until count(S*.role = candidate) >= 1
       run until leaders != none
       run 60 ms
       expect leaders = S3 and S3.term = 1
+      note "S3 timed out first and won a majority. With one vote per term, no rival could win."  # TRY Crash S3, and see which server takes over.
   - name: Leader crashes
     id: leader-crashes
     description: The heartbeats stop, so the followers time out and elect a new leader.
     actions: [request, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster]
-    later-panels: [logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
-    opens: leaders != none and messages = none
-    moments: [no-leader, raft.election_started, raft.leader_elected]
-    result: The other servers elected a new leader for term 2.
-    try: Restart S3, and watch it rejoin as a follower.
     script: |
       topic raft
       servers 5
       seed 23
       run until leaders != none
       settle
+      note "The heartbeats stop, so the followers time out and elect a new leader." auto
       crash S3
       run until leaders != none
       expect count(S*.term = 2) = 4
+      note "The other servers elected a new leader for term 2."  # TRY Restart S3, and watch it rejoin as a follower.
   - name: Log replication
     id: log-replication
     description: The leader copies three commands to its followers and commits each one once a majority has stored it.
@@ -47,21 +98,19 @@ scenarios:
     settings: [servers, heartbeat, loss]
     panels: [cluster, logs]
     rules: [Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
-    opens: leaders != none and messages = none
-    moments: [raft.request_accepted, raft.committed, caught-up]
-    result: All five servers committed the same commands in the same order.
-    try: Crash two followers, and then send another command.
     script: |
       topic raft
       servers 5
       seed 1
       timeout S1
       settle
+      note "The leader copies three commands to its followers and commits each one once a majority has stored it." auto
       request S1 x=1
       request S1 y=2
       request S1 x=3
       run until count(S*.commit = 3) = 5
       expect same(S*.log)
+      note "All five servers committed the same commands in the same order."  # TRY Crash two followers, and then send another command.
   - name: Network partition
     id: network-partition
     description: The old leader is in the minority and cannot commit, while the majority elects a new leader.
@@ -69,16 +118,13 @@ scenarios:
     settings: [servers, election-timeout, loss]
     panels: [cluster, logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote, Leader replicates its log, Follower receives AppendEntries, Leader receives a reply]
-    opens: leaders != none and messages = none
-    moments: [network.partitioned, two-leaders, {at: raft.committed, label: x=4 committed}, {at: network.healed, label: Healed}, {at: lost-write, label: x=3 lost}]
-    result: The majority committed x=4. The minority's x=3 was discarded.
-    try: Isolate the leader, send a command to each side, and heal.
     script: |
       topic raft
       servers 5
       seed 1
       timeout S1
       settle
+      note "The old leader is in the minority and cannot commit, while the majority elects a new leader." auto
       partition S1 S2 | S3 S4 S5
       request S1 x=3
       run until count(S*.role = leader) = 2
@@ -89,18 +135,14 @@ scenarios:
       heal
       run until same(S*.log)
       expect S5.kv.x = 4
+      note "The majority committed x=4. The minority's x=3 was discarded."  # TRY Isolate the leader, send a command to each side, and heal.
   - name: Split vote
     id: split-vote
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
     actions: [timeout, crash, partition]
     settings: [servers, election-timeout, loss]
     panels: [cluster]
-    later-panels: [logs]
     rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
-    opens: S5.role = down
-    moments: [rivals, split-vote, raft.election_started, tie-broken]
-    result: Term 2 had no winner. A random timeout broke the tie in term 3.
-    try: Crash the leader. Can three of five servers still elect one?
     script: |
       topic raft
       servers 5
@@ -108,10 +150,12 @@ scenarios:
       timeout S5
       settle
       crash S5
+      note "Two candidates get two votes each. Randomized timeouts break the tie in a later term." auto
       timeout S1
       timeout S2
       run until leaders != none
       expect count(S*.term = 3) = 4
+      note "Term 2 had no winner. A random timeout broke the tie in term 3."  # TRY Crash the leader. Can three of five servers still elect one?
 actions:
   - verb: request
     label: Send a command
@@ -364,61 +408,79 @@ rules:
         flaws: [applies-twice]
       - text: "majority = more than half the servers"
         flaws: [half-quorum, all-must-agree]
-milestones:
-  - {event: raft.election_started, label: ["{server} is a candidate", Election], headline: "{server} starts an election for term {term}."}
-  - {event: raft.leader_elected, flawed: yes, label: ["{server} elected", Leader elected], headline: "{server} leads term {term} without the votes it needs."}
-  - {event: raft.leader_elected, with: oldVotes, label: ["{server} elected", Leader elected], headline: "{server} becomes the leader of term {term}."}
+events:
+  - event: raft.election_started
+    label: ["{server} is a candidate", Election]
+    title: "{server} starts an election for term {term}."
+    if: "{server}.role = candidate and {server}.term = {term}"
+    causes:
+      - {after: []}
   - event: raft.leader_elected
-    label:
-      - "{server} elected"
-      - Leader elected
-    headline: ["{server} wins {votes} of {servers} {servers|vote|votes} and leads term {term}.", "{server} leads term {term}."]
-  - {event: raft.stepped_down, label: "{server} steps down", headline: ["{server} learns of term {term} and steps down.", "{server} steps down."]}
-  - {event: raft.request_accepted, label: "Entry {index} added", headline: ["{server} appends {command} to its log as entry {index}.", "{server} appends entry {index} to its log."]}
+    label: ["{server} elected", Leader elected]
+    title: ["{server} wins {votes} of {servers} {servers|vote|votes} and leads term {term}.", "{server} leads term {term}."]
+    if: "{server}.role = leader and {server}.term = {term}"
+    cases:
+      - {flawed: yes, label: ["{server} elected", Leader elected], title: "{server} leads term {term} without the votes it needs.", if: "{server}.role = leader and {server}.term = {term}"}
+      - {with: oldVotes, label: ["{server} elected", Leader elected], title: "{server} becomes the leader of term {term}.", if: "{server}.role = leader and {server}.term = {term}"}
+  - event: raft.stepped_down
+    label: "{server} steps down"
+    title: ["{server} learns of term {term} and steps down.", "{server} steps down."]
+    if: "{server}.role != leader"
+  - event: raft.request_accepted
+    label: "Entry {index} added"
+    title: ["{server} appends {command} to its log as entry {index}.", "{server} appends entry {index} to its log."]
+    if: "{server}.role = leader and {server}.term = {term} and {server}.commit < {index}"
   - {event: raft.request_refused, label: Command rejected}
-  - {event: raft.committed, flawed: yes, label: "Entry {index} committed", headline: "{server} commits entry {index} before it is safe."}
-  - {event: raft.committed, label: "Entry {index} committed", headline: "A majority stores entry {index}, so it is committed."}
-  - {event: raft.entries_deleted, label: ["{server} truncates log", Log truncated], headline: "{server} deletes its log entries from index {index} on."}
-  - {event: raft.pre_vote_started, label: "{server} pre-vote", headline: "{server} requests pre-votes for term {term}."}
+  - event: raft.committed
+    label: "Entry {index} committed"
+    title: "A majority stores entry {index}, so it is committed."
+    if: "{server}.commit = {index}"
+    cases:
+      - {flawed: yes, label: "Entry {index} committed", title: "{server} commits entry {index} before it is safe.", if: "{server}.commit = {index}"}
+  - {event: raft.entries_deleted, label: ["{server} truncates log", Log truncated], title: "{server} deletes its log entries from index {index} on."}
+  - event: raft.pre_vote_started
+    label: "{server} pre-vote"
+    title: "{server} requests pre-votes for term {term}."
+    causes:
+      - {after: []}
   - {event: raft.transfer_started, label: "Transfer to {target}"}
-  - {event: raft.read_asked, label: ["Read of {key}", Read], headline: "{server} receives a read of {key}."}
-  - {event: raft.read_answered, with: value, label: Read answered, headline: ["{server} responds that {key} is {value}.", "{server} answers the read."]}
-  - {event: raft.read_answered, label: Read answered, headline: "{server} responds that {key} has no value."}
+  - {event: raft.read_asked, label: ["Read of {key}", Read], title: "{server} receives a read of {key}."}
+  - event: raft.read_answered
+    label: Read answered
+    title: "{server} responds that {key} has no value."
+    cases:
+      - {with: value, label: Read answered, title: ["{server} responds that {key} is {value}.", "{server} answers the read."]}
+    causes:
+      - {after: raft.read_asked}
   - {event: raft.snapshot_taken, label: "{server} snapshot"}
-  - {event: raft.change_asked, label: Change requested, headline: "{server} is asked to change the membership."}
-  - {event: raft.configuration_appended, with: old, label: Joint configuration, headline: "{server} appends the joint configuration."}
-  - {event: raft.configuration_appended, label: New configuration, headline: ["{server} appends the configuration {members}.", "{server} appends a new configuration."]}
+  - {event: raft.change_asked, label: Change requested, title: "{server} is asked to change the membership."}
+  - event: raft.configuration_appended
+    label: New configuration
+    title: ["{server} appends the configuration {members}.", "{server} appends a new configuration."]
+    cases:
+      - {with: old, label: Joint configuration, title: "{server} appends the joint configuration."}
   - {event: raft.timeout_ignored, label: Timeout ignored}
-sentences:
-  - {events: raft.election_started, while: "{server}.role = candidate and {server}.term = {term}"}
-  - {events: raft.leader_elected, while: "{server}.role = leader and {server}.term = {term}"}
-  - {events: raft.stepped_down, if: "{server}.role != leader"}
-  - {events: raft.vote_granted, if: "{voter}.voted = {candidate} and {voter}.term = {term}"}
-  - {events: raft.term_adopted, if: "{server}.term = {term}"}
-  - {events: raft.request_accepted, while: "{server}.role = leader and {server}.term = {term} and {server}.commit < {index}"}
-  - {events: raft.committed, while: "{server}.commit = {index}"}
-  - {events: raft.commit_withheld, if: "{server}.commit < {index}"}
-  - {events: raft.commit_learned, if: "{server}.commit = {index}"}
-  - {events: raft.heartbeat_sent, if: "{server}.role = leader"}
+  - {event: raft.vote_granted, if: "{voter}.voted = {candidate} and {voter}.term = {term}"}
+  - {event: raft.term_adopted, if: "{server}.term = {term}"}
+  - {event: raft.commit_withheld, if: "{server}.commit < {index}"}
+  - {event: raft.commit_learned, if: "{server}.commit = {index}"}
+  - {event: raft.heartbeat_sent, if: "{server}.role = leader"}
 messages:
   - {kind: request-vote, name: RequestVote}
-causes:
-  - {events: [raft.election_started, raft.pre_vote_started]}
-  - {events: raft.read_answered, after: raft.read_asked}
 situations:
   - id: two-leaders
     after: raft.leader_elected
     while: count(*.role = leader) = 2 and flaws = none
     tone: trouble
     label: Two leaders
-    headline: "There are two leaders: <leaders>."
+    say: "There are two leaders: <leaders>."
     why: The one in the older term can no longer get a majority to accept new entries.
   - id: no-majority
     after: [raft.heartbeat_sent, raft.request_accepted]
     while: leaders = {server} and majority-leader = none and flaws = none
     tone: trouble
     label: No majority
-    headline: "{server} still leads, but it cannot commit new entries."
+    say: "{server} still leads, but it cannot commit new entries."
     why: Committing takes a majority, and too few servers can still acknowledge its entries.
   - id: lost-write
     after: raft.entries_deleted
@@ -427,7 +489,7 @@ situations:
     since: raft.leader_elected
     tone: trouble
     label: Entries discarded
-    headline: "{server} discards its conflicting entries, starting at index {index}."
+    say: "{server} discards its conflicting entries, starting at index {index}."
     why: A follower's log must match its leader's, so a write is safe only once it is committed.
   - id: one-leader
     after: [raft.stepped_down, server.crashed]
@@ -435,14 +497,14 @@ situations:
     if: count(*.role = leader) = 1
     tone: recovery
     label: One leader
-    headline: "Only one leader remains: <leaders>."
+    say: "Only one leader remains: <leaders>."
   - id: split-vote
     after: [raft.vote_counted, raft.vote_ignored, network.lost, network.dropped]
     follows: rivals
     while: messages = none and leaders = none and count(*.role = candidate) >= 2 and flaws = none
     tone: trouble
     label: Split vote
-    headline: "Split vote: no candidate has a majority."
+    say: "Split vote: no candidate has a majority."
     why: Each server votes once per term, so the cluster must wait for another election.
   - id: rivals
     after: raft.vote_denied
@@ -450,7 +512,7 @@ situations:
     times: 1
     since: raft.election_started
     label: Rival candidates
-    headline: "{candidate} and {voter} compete for votes in term {term}."
+    say: "{candidate} and {voter} compete for votes in term {term}."
     why: Each has voted for itself, so the other servers decide.
   - id: elections-fail
     after: raft.election_started
@@ -459,7 +521,7 @@ situations:
     since: raft.leader_elected
     tone: trouble
     label: Elections keep failing
-    headline: Elections keep starting, but no candidate has won.
+    say: Elections keep starting, but no candidate has won.
     why: A candidate needs enough votes before the next timeout.
   - id: tie-broken
     after: raft.leader_elected
@@ -468,26 +530,26 @@ situations:
     label:
       - "{server} elected"
       - Leader elected
-    headline: "The cluster finally has a leader: {server}."
+    say: "The cluster finally has a leader: {server}."
     why: It collected its votes for term {term} before another election interrupted it.
   - id: no-leader
     after: server.crashed
     while: leaders = none and {server}.role = down and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
     tone: trouble
     label: "{server} crashes"
-    headline: "{server} crashes. The cluster has no leader."
+    say: "{server} crashes. The cluster has no leader."
     why: No server accepts commands until a follower times out and wins an election.
   - id: caught-up
     after: raft.commit_learned
     while: same(*.commit) and same(*.terms) and {server}.commit = {index} and leaders != none and flaws = none
     tone: recovery
     label: All logs agree
-    headline: Every server knows that entry {index} is committed.
+    say: Every server knows that entry {index} is committed.
     why: Followers learn the commit index from the leader's next message.
   - id: steady
     after: raft.heartbeat_sent
     while: leaders = {server} and same(*.term) and same(*.commit) and same(*.terms) and cuts = none and partition = none and count(*.role = follower) > 0
     times: 2
     label: Stable leader
-    headline: "{server} keeps its leadership by sending heartbeats."
+    say: "{server} keeps its leadership by sending heartbeats."
     why: Each heartbeat message resets a follower's timer. If the heartbeats stop, a timer runs out and a new election begins.

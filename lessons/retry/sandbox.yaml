@@ -1,4 +1,4 @@
-# How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents this topic. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: Exponential backoff
     id: exponential-backoff
@@ -8,21 +8,19 @@ scenarios:
     settings: [backoff, base, attempts]
     panels: [timeline, graph]
     rules: [Client gets the result, Client considers a retry, A call backs off]
-    moments: [doubles, retry.dependency_up, saved]
-    opens: dependency = down
-    result: Doubling the delay let five attempts outlast a two-second outage.
-    try: Choose Constant backoff, stop the service, and call again.
     script: |
       topic retry
       label dependency Service
       base 200 ms
       attempts 5
       down
+      note "The service is down. The client backs off, waiting twice as long before each new retry." auto
       call
       run 2 s
       up
       run until overall.open = 0
       expect goodput = 1 and attempts = 5
+      note "Doubling the delay let five attempts outlast a two-second outage."  # TRY Choose Constant backoff, stop the service, and call again.
   - name: Flaky service
     id: flaky-service
     description: Some attempts fail, and the clients retry with exponential backoff.
@@ -31,9 +29,6 @@ scenarios:
     settings: [errors, attempts, backoff]
     panels: [timeline, graph]
     rules: [Client gets the result, Client considers a retry, A call backs off]
-    moments: [{at: retry.backs_off, label: First failure}, saved, masked]
-    result: No call has failed, but the retries add load and latency.
-    try: Set Maximum attempts to 1, and watch calls fail.
     script: |
       topic retry
       label dependency Service
@@ -41,8 +36,10 @@ scenarios:
       arrivals 2
       service 200 ms
       errors 40 %
+      note "Some attempts fail, and the clients retry with exponential backoff." auto
       run 3300 ms
       expect gaveup = 0 and retries >= 3
+      note "No call has failed, but the retries add load and latency."  # TRY Set Maximum attempts to 1, and watch calls fail.
   - name: Thundering herd
     id: thundering-herd
     description: Twelve simultaneous calls overflow the queue. Without jitter (random delays), so do their retries.
@@ -50,9 +47,6 @@ scenarios:
     settings: [jitter, clients, attempts]
     panels: [timeline, graph]
     rules: [Service receives an attempt, Client considers a retry, A call backs off]
-    moments: [overflow, herd, {at: retry.gave_up, label: Clients give up}]
-    result: Half of the calls failed, although the service was idle most of the time.
-    try: Add jitter, and call again.
     script: |
       topic retry
       label dependency Service
@@ -61,9 +55,11 @@ scenarios:
       attempts 3
       service 20 ms
       queue 1
+      note "Twelve simultaneous calls overflow the queue. Without jitter (random delays), so do their retries." auto
       call
       run until overall.open = 0
       expect gaveup = 6
+      note "Half of the calls failed, although the service was idle most of the time."  # TRY Add jitter, and call again.
   - name: Retry storm
     id: retry-storm
     description: After a short pause, retries keep the service overloaded.
@@ -71,10 +67,6 @@ scenarios:
     settings: [budget, attempts, arrivals]
     panels: [timeline, graph]
     rules: [Service handles an attempt, Client gets the result, Client considers a retry]
-    moments: [retry.dependency_hangs, {at: retry.timed_out, label: Retries begin}, {at: retry.dependency_up, label: Service resumes}, storm]
-    opens: time >= 1500 ms
-    result: The pause is over, but retries keep the service overloaded.
-    try: Add a retry budget, and watch the queue drain.
     script: |
       topic retry
       label dependency Service
@@ -83,12 +75,15 @@ scenarios:
       timeout 500 ms
       backoff constant
       base 10 ms
-      run 2 s
+      run 1500 ms
+      note "After a short pause, retries keep the service overloaded." auto
+      run 500 ms
       hang
       run 1500 ms
       up
       run 2500 ms
       expect queue > 100 and load > 50
+      note "The pause is over, but retries keep the service overloaded."  # TRY Add a retry budget, and watch the queue drain.
   - name: Retries in every layer
     id: retries-in-every-layer
     description: Three layers with three attempts each turn one call into 27 attempts.
@@ -97,20 +92,17 @@ scenarios:
     settings: [layers, attempts, budget]
     panels: [layers, graph]
     rules: [Client gets the result, Client considers a retry, A call backs off]
-    moments: [{at: retry.backs_off, label: Error}, multiplied, {at: retry.gave_up, label: Client gives up}]
-    opens: dependency = down
-    result: One call sent 3 × 3 × 3 = 27 attempts to a database that was down.
-    try: Set Maximum attempts to 2, and call again.
     script: |
       topic retry
       layers 3
       attempts 3
       label dependency Database
       down
+      note "Three layers with three attempts each turn one call into 27 attempts." auto
       call
       run until overall.open = 0
       expect attempts = 27
-
+      note "One call sent 3 × 3 × 3 = 27 attempts to a database that was down."  # TRY Set Maximum attempts to 2, and call again.
 actions:
   - verb: call
     label: Make a call
@@ -368,20 +360,15 @@ rules:
       - text: "wait, then send the next attempt"
         events: [retry.backs_off]
         values: "{delay} before attempt {next}"
-milestones:
+events:
   - {event: retry.succeeded, label: "Call {call} succeeds"}
-  - {event: retry.crashed, label: Service crashes, headline: "The service crashes during call {call}."}
-  - {event: retry.gave_up, label: "Call {call} fails", headline: "The client gives up on call {call} after attempt {attempts}."}
-  - {event: retry.dependency_down, label: Service down}
-  - {event: retry.dependency_up, label: Service up}
-  - {event: retry.dependency_hangs, label: Service pauses}
+  - {event: retry.crashed, label: Service crashes, title: "The service crashes during call {call}."}
+  - {event: retry.gave_up, tell: never, label: "Call {call} fails", title: "The client gives up on call {call} after attempt {attempts}."}
+  - {event: retry.dependency_down, label: Service down, if: dependency = down}
+  - {event: retry.dependency_up, label: Service up, if: dependency != down and dependency != hangs}
+  - {event: retry.dependency_hangs, label: Service pauses, if: dependency = hangs}
   - {event: retry.backs_off, label: "Call {call} backs off"}
   - {event: retry.attempt, label: "Call {call}"}
-sentences:
-  - {events: retry.dependency_down, if: "dependency = down"}
-  - {events: retry.dependency_hangs, if: "dependency = hangs"}
-  - {events: retry.dependency_up, if: "dependency != down and dependency != hangs"}
-routine: [retry.gave_up]
 situations:
   - id: storm
     after: retry.wasted
@@ -391,7 +378,7 @@ situations:
     since: retry.succeeded
     tone: trouble
     label: Retry storm
-    headline: "Retry storm: the service is busy, but no call succeeds."
+    say: "Retry storm: the service is busy, but no call succeeds."
     why: Attempts time out in the queue, and their retries join the same queue.
   - id: budgeted
     after: retry.gave_up
@@ -399,7 +386,7 @@ situations:
     while: dial.budget != none and queue >= 5
     tone: recovery
     label: Retries limited
-    headline: The retry budget is holding back retries.
+    say: The retry budget is holding back retries.
     why: The service must still work through the attempts in its queue.
   - id: recovered
     after: retry.succeeded
@@ -410,14 +397,14 @@ situations:
     since: [retry.timed_out, retry.gave_up, retry.dependency_down, retry.dependency_hangs]
     tone: recovery
     label: Storm ends
-    headline: The storm is over, and calls succeed again.
+    say: The storm is over, and calls succeed again.
     why: The queue is short, so responses arrive before the clients time out.
   - id: paused
     after: retry.timed_out
     while: dependency = hangs and dial.arrivals != none
     tone: trouble
     label: Timeouts
-    headline: The service is paused, so attempts time out.
+    say: The service is paused, so attempts time out.
     why: A client cannot tell a slow service from one that has failed.
   - id: too-late
     after: retry.wasted
@@ -426,7 +413,7 @@ situations:
     since: [retry.succeeded, dial.turned]
     tone: trouble
     label: Late responses
-    headline: The service is back, but its responses come too late.
+    say: The service is back, but its responses come too late.
     why: Attempts piled up during the pause, and their clients have stopped waiting.
   - id: herd
     after: retry.dropped
@@ -434,7 +421,7 @@ situations:
     while: overall.open > 0 and (dial.jitter = none or flaws contains no-jitter)
     tone: trouble
     label: Retries collide
-    headline: "Thundering herd: the clients retry at the same instant."
+    say: "Thundering herd: the clients retry at the same instant."
     why: They failed together and waited equally long, so the queue overflows again.
   - id: overflow
     after: retry.dropped
@@ -442,7 +429,7 @@ situations:
     times: 1
     tone: trouble
     label: Queue overflows
-    headline: The clients all call at once, and the queue overflows.
+    say: The clients all call at once, and the queue overflows.
     why: The service rejects every attempt that does not fit.
   - id: spread
     after: retry.succeeded
@@ -451,7 +438,7 @@ situations:
     while: overall.open > 0 and dial.jitter != none and flaws = none
     tone: recovery
     label: Herd scatters
-    headline: Jitter spreads out the retries.
+    say: Jitter spreads out the retries.
     why: Each client waits for a random time, so fewer attempts collide.
   - id: multiplied
     after: retry.attempt
@@ -459,13 +446,13 @@ situations:
     while: dial.layers > 1 and overall.open > 0
     tone: trouble
     label: Retries multiply
-    headline: Retries multiply from one layer to the next.
+    say: Retries multiply from one layer to the next.
     why: Each retry by an upper layer starts a new round of attempts below it.
   - id: doubles
     after: retry.backs_off
     if: calls = 1 and event.next > 2 and dial.layers = 1 and dial.backoff = exponential and dial.factor = 2 and dial.jitter = none and dial.rest = none and dependency = down and dial.cap >= 30 s and event.delay < 30000 and event.delay > 0
     label: Delay doubles
-    headline: Another failure doubles the delay to {delay}.
+    say: Another failure doubles the delay to {delay}.
     why: Longer waits put less load on a service that needs time to recover.
   - id: masked
     after: retry.succeeded
@@ -474,7 +461,7 @@ situations:
     times: 3
     since: [retry.gave_up, retry.dependency_down, retry.dependency_hangs, dial.turned]
     label: Errors masked
-    headline: Retries are hiding the errors from the users.
+    say: Retries are hiding the errors from the users.
     why: The errors are random, so another attempt may well succeed.
   - id: saved
     after: retry.succeeded
@@ -482,14 +469,14 @@ situations:
     times: 1
     tone: recovery
     label: Retry succeeds
-    headline: Call {call} succeeds on a retry.
+    say: Call {call} succeeds on a retry.
     why: The user sees a slower response instead of an error.
   - id: outage
     after: retry.gave_up
     while: dependency = down and dial.arrivals != none
     tone: trouble
     label: Calls fail
-    headline: The service is down, and calls are failing.
+    say: The service is down, and calls are failing.
     why: Retries cannot hide an outage that lasts longer than they do.
   - id: steady
     after: retry.succeeded
@@ -498,5 +485,5 @@ situations:
     times: 20
     since: [retry.backs_off, retry.gave_up, retry.dependency_down, retry.dependency_hangs]
     label: Calls succeed
-    headline: Calls are succeeding on their first attempt.
+    say: Calls are succeeding on their first attempt.
     why: While nothing fails, retries add no load.

@@ -1,4 +1,4 @@
-# How the sandbox presents this topic. See resources/manual/writing-lessons.md for the format.
+# How the sandbox presents this topic. See app/session/sandbox/README.md for the format.
 scenarios:
   - name: A server joins
     id: a-server-joins
@@ -8,9 +8,6 @@ scenarios:
     settings: [scheme, vnodes, keys]
     panels: [ring, shares]
     rules: [Look up a key, A server joins, A server leaves, After any change]
-    moments: [ring.owner_found, arc-taken, ring.owner_found]
-    result: D took 3 keys from C's arc. The other 9 keys did not have to move.
-    try: Remove a server, and see where its keys go.
     script: |
       topic ring
       servers A B C
@@ -20,10 +17,12 @@ scenarios:
       given A at.0=44%
       given B at.0=70%
       given C at.0=19%
+      note "Keys and servers have positions on a ring, and each key belongs to the next server clockwise. Watch k2 as server D joins." auto
       lookup k2
       add D 94%,auto
       lookup k2
       expect moved = 3
+      note "D took 3 keys from C's arc. The other 9 keys did not have to move."  # TRY Remove a server, and see where its keys go.
   - name: Find a key
     id: find-a-key
     description: Each server has three points on the ring. A lookup walks clockwise until it has found three different servers.
@@ -31,17 +30,16 @@ scenarios:
     settings: [replicas, vnodes, servers]
     panels: [ring, shares]
     rules: [Look up a key, Choose replicas]
-    moments: [ring.key_hashed, ring.owner_found, {at: ring.replica_found, label: Second replica}, {at: ring.replica_found, label: Third replica}]
-    result: The first three distinct servers clockwise store k6.
-    try: Remove its owner, and look up k6 again.
     script: |
       topic ring
       servers A B C D
       vnodes 3
       replicas 3
       keys 12
+      note "Each server has three points on the ring. A lookup walks clockwise until it has found three different servers." auto
       trace k6
       run 20 s
+      note "The first three distinct servers clockwise store k6."  # TRY Remove its owner, and look up k6 again.
   - name: Add a server with mod N
     id: add-a-server-with-mod-n
     description: Going from three servers to four moves three quarters of the keys.
@@ -50,19 +48,18 @@ scenarios:
     settings: [scheme, servers, keys]
     panels: [ring]
     rules: [Look up a key, A server joins, A server leaves, After any change]
-    moments: [ring.owner_found, most-keys-move, ring.owner_found]
-    result: Adding one server moved 9 of the 12 keys.
-    try: Add a fifth server, and count the keys that stay.
     script: |
       topic ring
       servers a b c
       scheme mod
       hash number
       keys 12
+      note "Going from three servers to four moves three quarters of the keys." auto
       lookup k5
       add d
       lookup k5
       expect moved = 9
+      note "Adding one server moved 9 of the 12 keys."  # TRY Add a fifth server, and count the keys that stay.
   - name: Add a server to a ring
     id: add-a-server-to-a-ring
     description: When a server joins or leaves, only the keys on its arc move.
@@ -71,17 +68,16 @@ scenarios:
     settings: [scheme, vnodes, keys]
     panels: [ring, shares]
     rules: [Look up a key, A server joins, A server leaves, After any change]
-    moments: [ring.keys_moved, ring.keys_moved, ring.keys_moved]
-    result: Each change moved only the keys on one arc.
-    try: Switch the scheme to mod N, and add a server.
     script: |
       topic ring
       servers a b c
       vnodes 1
       keys 100
+      note "When a server joins or leaves, only the keys on its arc move." auto
       add e
       add f
       remove e
+      note "Each change moved only the keys on one arc."  # TRY Switch the scheme to mod N, and add a server.
   - name: Load imbalance
     id: load-imbalance
     description: With one point per server, the shares differ widely. Virtual nodes even them out.
@@ -89,18 +85,17 @@ scenarios:
     settings: [scheme, vnodes, keys]
     panels: [ring, shares]
     rules: [Build the ring, Look up a key, A server joins, A server leaves, After any change]
-    moments: [uneven, {at: ring.rebalanced, label: 5 points each}, {at: even, label: 200 points each}]
-    result: With 200 virtual nodes each, the servers hold similar shares.
-    try: Remove a server, and see how its keys spread over the others.
     script: |
       topic ring
       servers a b c d
       vnodes 1
       keys 1000
+      note "With one point per server, the shares differ widely. Virtual nodes even them out." auto
       add e
       vnodes 5
       vnodes 200
       expect spread < 1.3
+      note "With 200 virtual nodes each, the servers hold similar shares."  # TRY Remove a server, and see how its keys spread over the others.
   - name: Bounded loads
     id: bounded-loads
     description: No server may hold more than 5 of the 20 keys. A key skips any server that is already full when the key is placed.
@@ -108,18 +103,16 @@ scenarios:
     settings: [bound, scheme, keys]
     panels: [ring, shares]
     rules: [Look up a key]
-    moments: [ring.key_hashed, {at: ring.searched, label: First server}, {at: ring.points_passed, label: Full server skipped}, ring.owner_found]
-    result: Server a was already full, so k11 went to the next server, c.
-    try: Raise the load bound, and see which keys move back.
     script: |
       topic ring
       servers a b c d e
       vnodes 3
       scheme bounded
       keys 20
+      note "No server may hold more than 5 of the 20 keys. A key skips any server that is already full when the key is placed." auto
       trace k11
       run 20 s
-
+      note "Server a was already full, so k11 went to the next server, c."  # TRY Raise the load bound, and see which keys move back.
 members: servers
 
 actions:
@@ -343,40 +336,55 @@ rules:
       - text: "all other keys stay"
         events: [ring.keys_stayed]
         values: "{count}"
-milestones:
-  - {event: ring.keys_moved, with: taken, label: ["{server} joins", Server joins], headline: "{server} joins, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner."}
-  - {event: ring.keys_moved, with: left, label: ["{server} leaves", Server leaves], headline: "{server} leaves, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner."}
-  - {event: ring.keys_moved, with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
-  - {event: ring.keys_moved, with: keys, label: No servers, headline: No servers are left to store the keys.}
-  - {event: ring.keys_moved, label: No keys move}
-  - {event: ring.rebalanced, with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
-  - {event: ring.rebalanced, label: New keys}
-  - {event: ring.key_hashed, label: ["Lookup of {key}", Lookup], headline: "{key} is {percent}% of the way around the ring."}
-  - {event: ring.owner_found, label: ["{key} → {server}", Owner found]}
-  - {event: ring.no_owner, label: No owner}
-  - {event: ring.read_past_the_end, label: Lookup crashes, headline: "The lookup of {key} reads from an empty ring."}
+events:
+  - event: ring.keys_moved
+    label: No keys move
+    cases:
+      - {with: taken, label: ["{server} joins", Server joins], title: "{server} joins, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner."}
+      - {with: left, label: ["{server} leaves", Server leaves], title: "{server} leaves, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner."}
+      - {with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
+      - {with: keys, label: No servers, title: No servers are left to store the keys.}
+    causes:
+      - {after: [ring.server_added, ring.server_removed, ring.weight_changed, ring.point_moved, dial.turned]}
+  - event: ring.rebalanced
+    label: New keys
+    cases:
+      - {with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
+    causes:
+      - {after: [ring.server_added, ring.server_removed, ring.weight_changed, ring.point_moved, dial.turned]}
+  - {event: ring.key_hashed, label: ["Lookup of {key}", Lookup], title: "{key} is {percent}% of the way around the ring."}
+  - event: ring.owner_found
+    label: ["{key} → {server}", Owner found]
+    causes:
+      - {after: [ring.searched, ring.key_hashed]}
+  - event: ring.no_owner
+    label: No owner
+    causes:
+      - {after: ring.server_removed}
+  - {event: ring.read_past_the_end, label: Lookup crashes, title: "The lookup of {key} reads from an empty ring."}
   - {event: ring.written, label: ["Write of {key}", Write]}
-  - {event: ring.hit, label: ["{key} found", Key found]}
-  - {event: ring.missed, label: ["{key} not found", Key not found]}
-causes:
-  - {events: [ring.keys_moved, ring.rebalanced], after: [ring.server_added, ring.server_removed, ring.weight_changed, ring.point_moved, dial.turned]}
-  - {events: ring.owner_found, after: [ring.searched, ring.key_hashed]}
-  - {events: [ring.hit, ring.missed], after: ring.written}
-  - {events: ring.no_owner, after: ring.server_removed}
+  - event: ring.hit
+    label: ["{key} found", Key found]
+    causes:
+      - {after: ring.written}
+  - event: ring.missed
+    label: ["{key} not found", Key not found]
+    causes:
+      - {after: ring.written}
 situations:
   - id: most-keys-move
     after: ring.keys_moved
     if: dial.scheme = mod and moved.fraction > 0.5 and servers != none and event.moved > 1
     tone: trouble
     label: Most keys move
-    headline: "Most keys change owner: {moved} of {keys}."
+    say: "Most keys change owner: {moved} of {keys}."
     why: When N changes, hash mod N gives most keys a different result.
   - id: uneven
     after: [ring.keys_moved, ring.rebalanced]
     if: dial.scheme = ring and event.keys >= 200 and spread >= 1.5 and same(weight.*) and count(points.* > 10) = 0 and dial.hash = xxhash64
     tone: trouble
     label: Uneven ring
-    headline: The fullest server owns <spread> times its fair share.
+    say: The fullest server owns <spread> times its fair share.
     why: With few points per server, some arcs are much longer than others.
   - id: even
     after: [ring.keys_moved, ring.rebalanced]
@@ -384,7 +392,7 @@ situations:
     if: same(weight.*) and spread < 1.3 and deviation < 0.16 and count(keys.* > 0) > 1
     tone: recovery
     label: Even shares
-    headline: The servers now own similar shares of the keys.
+    say: The servers now own similar shares of the keys.
     why: None is more than 30% above the average.
   - id: arc-taken
     after: ring.keys_moved
@@ -393,5 +401,5 @@ situations:
     label:
       - "{server} joins"
       - Server joins
-    headline: Only the {taken} keys on {server}'s arc move.
+    say: Only the {taken} keys on {server}'s arc move.
     why: "{server} is now their next server clockwise. Every other key keeps its owner."

@@ -7,10 +7,6 @@ scenarios:
     settings: [workers, arrivals, queues]
     panels: [workers, metrics]
     rules: [A job arrives, A worker starts a job, A worker finishes a job]
-    moments: [all-busy, long-queue, drained]
-    opens: time >= 20 s and waiting = 0
-    result: At 90% load, bursts are so common that the mean wait exceeds 250 ms.
-    try: Add a fourth worker, reset the measurements, and compare the wait.
     script: |
       topic scale
       seed 1202
@@ -18,9 +14,11 @@ scenarios:
       arrivals 27
       run 20 s
       run until waiting = 0
+      note "Three workers can finish 30 jobs per second, and on average only 27 arrive. The system has run for over 20 s. Why do jobs still wait?" auto
       run until waiting >= 8
       run until waiting = 0
       expect busy > 0.88 and busy < 0.92 and wait > 250 ms
+      note "At 90% load, bursts are so common that the mean wait exceeds 250 ms."  # TRY Add a fourth worker, reset the measurements, and compare the wait.
   - name: Separate queues
     id: separate-queues
     description: Each job goes to a random worker. Watch a worker sit idle while jobs wait for another.
@@ -29,10 +27,6 @@ scenarios:
     settings: [queues, workers, arrivals]
     panels: [workers, metrics]
     rules: [A job arrives, A worker starts a job, A worker finishes a job]
-    moments: [{at: scale.waits, label: A job waits}, idle-worker, long-queue]
-    opens: time >= 10 s and waiting = 0
-    result: Jobs waited for one worker while another had nothing to do.
-    try: Change Queues to Shared, and reset the measurements.
     script: |
       topic scale
       workers 3
@@ -40,9 +34,11 @@ scenarios:
       queues separate
       run 10 s
       run until waiting = 0
+      note "Each job goes to a random worker. Watch a worker sit idle while jobs wait for another." auto
       run until waiting >= 10
       run until working < 3
       expect waiting > 0
+      note "Jobs waited for one worker while another had nothing to do."  # TRY Change Queues to Shared, and reset the measurements.
   - name: Amdahl's law
     id: amdahls-law
     description: Eight workers share one job, and seven of them wait for its serial part.
@@ -50,16 +46,15 @@ scenarios:
     settings: [workers, contention]
     panels: [workers]
     rules: [All workers share one job]
-    moments: [scale.serial, scale.parallel, scale.split_done]
-    result: The serial part limits eight workers to a speedup of 3.3.
-    try: Double the workers, and split another job.
     script: |
       topic scale
       workers 8
       contention 20 %
+      note "Eight workers share one job, and seven of them wait for its serial part." auto
       split
       run until split.phase = done
       expect split.speedup > 3.3 and split.speedup < 3.4
+      note "The serial part limits eight workers to a speedup of 3.3."  # TRY Double the workers, and split another job.
   - name: All-to-all communication
     id: all-to-all-communication
     description: Every worker sends its result to every other, so adding workers can slow the job down.
@@ -67,16 +62,15 @@ scenarios:
     settings: [workers, coherency]
     panels: [workers]
     rules: [All workers share one job]
-    moments: [scale.parallel, {at: scale.exchange, label: Exchange}, scale.split_done]
-    result: Six workers spent more time exchanging results than computing them.
-    try: Split a job across only three workers. Is it faster?
     script: |
       topic scale
       workers 6
       coherency 10 %
+      note "Every worker sends its result to every other, so adding workers can slow the job down." auto
       split
       run until split.phase = done
       expect split.speedup < 3
+      note "Six workers spent more time exchanging results than computing them."  # TRY Split a job across only three workers. Is it faster?
   - name: Closed-loop load test
     id: closed-loop-load-test
     description: The client sends nothing while the worker is stalled, so it measures only one slow job.
@@ -85,21 +79,19 @@ scenarios:
     settings: [clients, pace]
     panels: [workers, curve, metrics]
     rules: [A worker finishes a job, A client gets its response, The workers stall]
-    moments: [scale.stalled, one-slow-job, omission]
-    opens: time >= 5100 ms
-    result: The measured p99 is 20 ms, but the corrected p99 is almost a second.
-    try: Stall the worker again, so that over 1% of the samples are slow.
     script: |
       topic scale
       clients 1
       pace 50 ms
       service 20 ms
       service-distribution constant
-      run 5210 ms
+      run 5100 ms
+      note "The client sends nothing while the worker is stalled, so it measures only one slow job." auto
+      run 110 ms
       stall 1 s
       run 1600 ms
       expect measured.p99 = 20 ms and true.p99 > 900 ms
-
+      note "The measured p99 is 20 ms, but the corrected p99 is almost a second."  # TRY Stall the worker again, so that over 1% of the samples are slow.
 actions:
   - verb: job
     label: Send a job
@@ -222,22 +214,27 @@ rules:
         events: [scale.stalled]
         values: "by {time}"
       - text: "keep accepting new jobs"
-milestones:
-  - {event: scale.waits, with: idle, label: "Job {job} waits", headline: "Job {job} waits although W{idle} is idle."}
-  - {event: scale.rejected, label: "Job {job} rejected"}
+events:
+  - event: scale.waits
+    label: "Job {job} waits"
+    cases:
+      - {with: idle, label: "Job {job} waits", title: "Job {job} waits although W{idle} is idle."}
+  - event: scale.rejected
+    tell: never
+    label: "Job {job} rejected"
+    causes:
+      - {after: scale.waits}
   - {event: scale.stalled, label: Stall}
   - {event: scale.measured_anew, label: Measurements reset}
-  - {event: scale.swept, label: Sweep, headline: "The sweep measures worker counts from {from} to {to}."}
+  - {event: scale.swept, label: Sweep, title: "The sweep measures worker counts from {from} to {to}."}
   - {event: scale.given, label: New measurements}
-  - {event: scale.split_done, label: Job done}
+  - event: scale.split_done
+    label: Job done
+    causes:
+      - {after: [scale.parallel, scale.serial]}
   - {event: scale.serial, label: Serial part}
   - {event: scale.parallel, label: Parallel part}
-  - {event: scale.waits, label: "Job {job} waits"}
   - {event: scale.began, label: "Job {job} starts"}
-causes:
-  - {events: scale.split_done, after: [scale.parallel, scale.serial]}
-  - {events: scale.rejected, after: scale.waits}
-routine: [scale.rejected]
 situations:
   - id: overload
     after: scale.waits
@@ -245,7 +242,7 @@ situations:
     while: waiting >= 4 and dial.arrivals != none and predicted.wait = none
     tone: trouble
     label: Overload
-    headline: The workers cannot keep up with the arrivals.
+    say: The workers cannot keep up with the arrivals.
     why: They have no spare capacity to clear the backlog.
   - id: long-queue
     after: scale.waits
@@ -253,7 +250,7 @@ situations:
     while: waiting >= 1 and predicted.wait != none
     tone: trouble
     label: Backlog builds
-    headline: The load is below capacity, but there is a backlog.
+    say: The load is below capacity, but there is a backlog.
     why: For a while, jobs arrived faster than they finished. Catching up takes time.
   - id: drained
     after: scale.finished
@@ -261,14 +258,14 @@ situations:
     if: waiting = 0
     tone: recovery
     label: Backlog drains
-    headline: The workers have caught up.
+    say: The workers have caught up.
     why: Only spare capacity clears a backlog, so busier workers take longer to recover.
   - id: all-busy
     after: scale.waits
     follows: drained
     if: waiting = 1 and dial.queues = shared and dial.arrivals != none and flaws = none and predicted.wait != none
     label: A job waits
-    headline: Job {job} must wait, because no worker is free.
+    say: Job {job} must wait, because no worker is free.
     why: Jobs arrive at random, so they sometimes come in bursts.
   - id: idle-worker
     after: [scale.waits, scale.finished]
@@ -276,14 +273,14 @@ situations:
     while: dial.queues = separate and waiting > 0 and ((working < 2 and workers > 1) or (working < 3 and workers > 2) or (working < 4 and workers > 3))
     tone: trouble
     label: A worker idles
-    headline: A worker sits idle while jobs wait for another.
+    say: A worker sits idle while jobs wait for another.
     why: With separate queues, a job cannot move to a free worker.
   - id: one-slow-job
     after: scale.finished
     if: dial.clients = 1 and dial.arrivals = none and dial.pace <= 200 ms and event.time > 500
     tone: trouble
     label: One slow job
-    headline: The client records one slow job, which took {time}.
+    say: The client records one slow job, which took {time}.
     why: It skipped the jobs that it should have sent in the meantime.
   - id: omission
     after: scale.finished
@@ -292,7 +289,7 @@ situations:
     while: measured.p99 < 100 and true.p99 > 300
     tone: trouble
     label: Stall is hidden
-    headline: "Coordinated omission: the measured p99 is far too low."
+    say: "Coordinated omission: the measured p99 is far too low."
     why: The skipped jobs would have been slow, but they were never measured.
   - id: steady
     after: scale.finished
@@ -301,5 +298,5 @@ situations:
     times: 5
     since: [scale.stalled, scale.rejected]
     label: Keeping up
-    headline: The workers are keeping up with the arrivals.
+    say: The workers are keeping up with the arrivals.
     why: A job waits only if it arrives while every worker is busy.

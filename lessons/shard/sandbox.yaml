@@ -6,12 +6,10 @@ scenarios:
     settings: [servers, directory]
     panels: [cluster]
     rules: [Client sends a request, Shard receives a request]
-    moments: [shard.requested, shard.requested, shard.requested, shard.requested, {at: shard.answered, label: bob is 4}]
-    result: Each key's hash picked its shard, so reading bob involved only one server.
-    try: Add a shard, and see which slots and rows move to it.
     script: |
       topic shard
       directory slots
+      note "The data is split among three servers, called shards. Each key hashes to one of 16,384 slots, and each shard owns a range of slots." auto
       put alice 3
       settle
       put bob 4
@@ -21,6 +19,7 @@ scenarios:
       get bob
       run until open = 0
       expect answer = 4 and redirects = 0
+      note "Each key's hash picked its shard, so reading bob involved only one server."  # TRY Add a shard, and see which slots and rows move to it.
   - name: Adding a shard
     id: adding-a-shard
     description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale.
@@ -28,10 +27,6 @@ scenarios:
     settings: [directory]
     panels: [cluster]
     rules: [Source shard moves keys to a target, Client sends a request, Shard receives a request]
-    opens: value.ivan = 6 and open = 0
-    moments: [shard.added, {at: shard.row_stored, label: First row copied}, rebalanced]
-    result: S4 took over a quarter of the slots, so only two of the eight rows moved.
-    try: Read alice. The client's stale routing table causes a redirect.
     script: |
       topic shard
       directory slots
@@ -44,9 +39,11 @@ scenarios:
       put zoe 1
       put ivan 6
       settle
+      note "A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale." auto
       add S4
       run until moving = none and messages = none
       expect slots.S4 = 4096 and rows.S4 = 2 and owner.alice = S4 and cached.C1.alice != S4
+      note "S4 took over a quarter of the slots, so only two of the eight rows moved."  # TRY Read alice. The client's stale routing table causes a redirect.
   - name: Range scan
     id: range-scan
     description: With range partitioning, a scan queries only the shards whose ranges it overlaps. One of them is slow.
@@ -55,10 +52,6 @@ scenarios:
     settings: [directory]
     panels: [cluster]
     rules: [Router runs a scan]
-    opens: value.tomato = 5 and open = 0
-    moments: [server.slowed, shard.scan_began, straggler, shard.scan_ended]
-    result: The scan skipped S3, but had to wait for its slowest shard, S2.
-    try: Scan a to h, which avoids S2, and compare the latency.
     script: |
       topic shard
       directory range
@@ -68,10 +61,12 @@ scenarios:
       put plum 4
       put tomato 5
       settle
+      note "With range partitioning, a scan queries only the shards whose ranges it overlaps. One of them is slow." auto
       slow S2 x4
       scan a m
       run until scan.state = done
       expect scan.slowest = S2
+      note "The scan skipped S3, but had to wait for its slowest shard, S2."  # TRY Scan a to h, which avoids S2, and compare the latency.
   - name: Two-phase commit
     id: two-phase-commit
     description: The router coordinates a $10 transfer between accounts on different shards. Both shards must commit, or neither.
@@ -79,19 +74,17 @@ scenarios:
     settings: [timeout, loss]
     panels: [cluster]
     rules: [Two-phase commit]
-    opens: value.bob = 100 and open = 0
-    moments: [{at: shard.pair_began, label: Prepare}, {at: shard.prepared, label: First vote}, shard.commit_decided, shard.pair_done]
-    result: Both shards voted yes, so both balances changed atomically.
-    try: Transfer again, and crash the router as soon as a shard votes.
     script: |
       topic shard
       directory slots
       put ann 100
       put bob 100
       settle
+      note "The router coordinates a $10 transfer between accounts on different shards. Both shards must commit, or neither." auto
       put-both ann=90 bob=110
       run until messages = none
       expect transaction = committed and value.ann = 90 and value.bob = 110
+      note "Both shards voted yes, so both balances changed atomically."  # TRY Transfer again, and crash the router as soon as a shard votes.
   - name: Primary crashes
     id: primary-crashes
     description: Each shard has two replicas. The primary S3 has just crashed, so a read must wait for its follower to take over.
@@ -100,10 +93,6 @@ scenarios:
     settings: [replicas, detection, timeout]
     panels: [cluster]
     rules: [Client sends a request, Failover]
-    opens: role.S3 = down
-    moments: [shard.requested, shard.suspected, failover, {at: shard.timed_out, label: C1 retries}, {at: shard.answered, label: foo is 1}]
-    result: S3b took over with a copy of foo, so the read succeeded on a retry.
-    try: Restart S3, and watch it rejoin as a follower.
     script: |
       topic shard
       directory slots
@@ -112,10 +101,11 @@ scenarios:
       put foo 1
       run 100 ms
       crash S3
+      note "Each shard has two replicas. The primary S3 has just crashed, so a read must wait for its follower to take over." auto
       get foo
       run until open = 0
       expect answer = 1 and primary.S3 = S3b
-
+      note "S3b took over with a copy of foo, so the read succeeded on a retry."  # TRY Restart S3, and watch it rejoin as a follower.
 members: shards
 
 actions:
@@ -265,44 +255,65 @@ rules:
       - text: reject updates from earlier epochs
         events: [shard.copy_refused, shard.stepped_down]
         flaws: [old-primary]
-milestones:
-  - {event: shard.cache_healed, label: "{client} rerouted", headline: ["{client} learns that {owner} now owns {area}.", "{client} updates its routing table."]}
-  - {event: shard.answered, flawed: yes, label: False success, headline: "{client} wrongly reports that its {kind} succeeded."}
-  - {event: shard.answered, label: "Response to {client}", headline: "{client}'s {kind} of {key} is acknowledged."}
-  - {event: shard.gave_up, label: "{client} gives up"}
+events:
+  - event: shard.cache_healed
+    label: "{client} rerouted"
+    title: ["{client} learns that {owner} now owns {area}.", "{client} updates its routing table."]
+  - event: shard.answered
+    label: "Response to {client}"
+    title: "{client}'s {kind} of {key} is acknowledged."
+    cases:
+      - {flawed: yes, label: False success, title: "{client} wrongly reports that its {kind} succeeded."}
+  - event: shard.gave_up
+    label: "{client} gives up"
+    causes:
+      - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
   - {event: shard.unknown_shard, label: Unknown shard}
-  - {event: shard.move_began, label: "Move to {target}", headline: ["{source} starts moving {area} to {target}.", "{source} starts moving keys to {target}."]}
-  - {event: shard.owner_changed, label: "{target} takes over", headline: ["{target} takes ownership of {area}.", "{target} takes over keys from {source}."]}
-  - {event: shard.added, label: "{shard} joins"}
+  - event: shard.move_began
+    label: "Move to {target}"
+    title: ["{source} starts moving {area} to {target}.", "{source} starts moving keys to {target}."]
+  - event: shard.owner_changed
+    label: "{target} takes over"
+    title: ["{target} takes ownership of {area}.", "{target} takes over keys from {source}."]
+  - {event: shard.added, label: "{shard} joins", if: "shards contains {shard}"}
   - {event: shard.leaving, label: "{shard} is leaving"}
-  - {event: shard.gone, label: "{shard} leaves", headline: "{shard} owns no keys, so it leaves the cluster."}
+  - {event: shard.gone, label: "{shard} leaves", title: "{shard} owns no keys, so it leaves the cluster."}
   - {event: shard.split, label: Range split}
-  - {event: shard.merged, label: Ranges merged, headline: "{shard} merges two ranges."}
+  - {event: shard.merged, label: Ranges merged, title: "{shard} merges two ranges."}
   - {event: shard.scan_began, label: Scan}
-  - {event: shard.scan_ended, with: rows, label: Scan done, headline: "{router} completes the scan in {time}."}
-  - {event: shard.scan_ended, label: Scan abandoned}
-  - {event: shard.pair_began, flawed: yes, label: Transaction, headline: "{router} sends the writes without holding a vote."}
-  - {event: shard.pair_began, label: "Transaction {transaction}", headline: "{router} starts two-phase commit for transaction {transaction}."}
-  - {event: shard.commit_decided, label: Commit, headline: "{router} decides to commit transaction {transaction}."}
-  - {event: shard.abort_decided, label: Abort, headline: ["{shard} voted no, so {router} aborts transaction {transaction}.", "{router} aborts transaction {transaction}."]}
+  - event: shard.scan_ended
+    label: Scan abandoned
+    cases:
+      - {with: rows, label: Scan done, title: "{router} completes the scan in {time}."}
+  - event: shard.pair_began
+    label: "Transaction {transaction}"
+    title: "{router} starts two-phase commit for transaction {transaction}."
+    cases:
+      - {flawed: yes, label: Transaction, title: "{router} sends the writes without holding a vote."}
+  - {event: shard.commit_decided, label: Commit, title: "{router} decides to commit transaction {transaction}."}
+  - event: shard.abort_decided
+    label: Abort
+    title: ["{shard} voted no, so {router} aborts transaction {transaction}.", "{router} aborts transaction {transaction}."]
   - {event: shard.pair_done, label: Transaction done}
-  - {event: shard.blocked, label: "{shard} in doubt", headline: "{shard} is in doubt about transaction {transaction}."}
-  - {event: shard.salted, with: count, label: Key salted, headline: "The key {key} is salted into {count} {count|key|keys}."}
-  - {event: shard.salted, label: Salt removed}
+  - event: shard.blocked
+    label: "{shard} in doubt"
+    title: "{shard} is in doubt about transaction {transaction}."
+    if: "blocked contains {shard}"
+    causes:
+      - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+  - event: shard.salted
+    label: Salt removed
+    cases:
+      - {with: count, label: Key salted, title: "The key {key} is salted into {count} {count|key|keys}."}
   - {event: shard.copy_refused, label: Update rejected}
-  - {event: shard.suspected, label: "{primary} suspected"}
-  - {event: shard.view_decided, label: "Epoch {epoch}", headline: "{router} records {primary} as the primary of shard {shard}."}
-  - {event: shard.promoted, label: "{server} promoted"}
-  - {event: shard.stepped_down, label: "{server} steps down"}
+  - event: shard.suspected
+    label: "{primary} suspected"
+    causes:
+      - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
+  - {event: shard.view_decided, label: "Epoch {epoch}", title: "{router} records {primary} as the primary of shard {shard}."}
+  - {event: shard.promoted, label: "{server} promoted", if: "role.{server} = primary"}
+  - {event: shard.stepped_down, label: "{server} steps down", if: "role.{server} != primary"}
   - {event: shard.requested, label: ["{kind} {key}", Request]}
-sentences:
-  - {events: shard.busy, afterward: "{shard} tells the client to try again."}
-  - {events: shard.added, if: "shards contains {shard}"}
-  - {events: shard.blocked, if: "blocked contains {shard}"}
-  - {events: shard.promoted, if: "role.{server} = primary"}
-  - {events: shard.stepped_down, if: "role.{server} != primary"}
-causes:
-  - {events: [shard.gave_up, shard.suspected, shard.blocked], after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
 messages:
   - {kind: beat, name: heartbeat}
   - {kind: lead, name: new-primary}
@@ -312,7 +323,7 @@ situations:
     while: blocked != none and flaws = none
     tone: trouble
     label: "{shard} in doubt"
-    headline: Two-phase commit is blocked at <blocked>.
+    say: Two-phase commit is blocked at <blocked>.
     why: A shard that has voted yes must keep its row locked until it learns the decision.
   - id: unblocked
     after: [shard.half_written, shard.half_forgotten]
@@ -320,45 +331,45 @@ situations:
     if: blocked = none and flaws = none
     tone: recovery
     label: Locks released
-    headline: No shard is in doubt any longer.
+    say: No shard is in doubt any longer.
     why: The coordinator's decision has arrived, so the rows are unlocked.
   - id: stale-table
     after: shard.moved
     tone: trouble
     label: Stale routing table
-    headline: The request reached the wrong shard, {shard}.
+    say: The request reached the wrong shard, {shard}.
     why: The sender's routing table disagrees with the shard's, so {shard} redirects it to {owner}.
   - id: routed
     after: shard.requested
     if: dial.directory = slots and dial.replicas = 1 and salts = none
     label: "{kind} {key}"
-    headline: "{key} hashes to slot <slot.{key}>, so the {kind} goes to {shard}."
+    say: "{key} hashes to slot <slot.{key}>, so the {kind} goes to {shard}."
     why: "{client} keeps its own copy of the router's table of slots."
   - id: straggler
     after: shard.scan_counted
     if: event.left = 1
     label: One shard left
-    headline: The scan is waiting only for <scan.waits>.
+    say: The scan is waiting only for <scan.waits>.
     why: A scan is as slow as the slowest shard that it queries.
   - id: failover
     after: shard.promoted
     if: flaws = none
     tone: recovery
     label: "{server} promoted"
-    headline: "{server} takes over as the primary of shard {shard}."
+    say: "{server} takes over as the primary of shard {shard}."
     why: It has every acknowledged write, because a primary waits for its followers before it replies.
   - id: rebalanced
     after: shard.move_ended
     if: moving = none
     tone: recovery
     label: Rebalanced
-    headline: Rebalancing is complete.
+    say: Rebalancing is complete.
     why: Clients keep their old routing tables until a redirect or a timeout corrects them.
   - id: no-response
     after: shard.timed_out
     tone: trouble
     label: "{client} times out"
-    headline: "{client} has had no response from {shard}."
+    say: "{client} has had no response from {shard}."
     why: It cannot tell whether the server is down, slow, or unreachable.
   - id: waiting-in-vain
     after: [shard.requested, shard.timed_out]
@@ -366,5 +377,5 @@ situations:
     since: [shard.directory_read, shard.cache_healed, shard.ask_followed, shard.answered, shard.gave_up]
     tone: trouble
     label: "{shard} is down"
-    headline: "{client} is waiting for {shard}, which is down."
+    say: "{client} is waiting for {shard}, which is down."
     why: The client does not know about the crash, so it keeps waiting and retrying.

@@ -7,20 +7,19 @@ scenarios:
     settings: [timeout, attempts, health-check]
     panels: [requests]
     rules: [Client makes an attempt, Load balancer gets a request, Attempt fails or times out]
-    moments: [balance.hung, timeout, saved, masked]
-    opens: time >= 400 ms
-    result: No call failed, but the p95 latency rose from 200 ms to over 900 ms.
-    try: Set Maximum attempts to 1, and watch calls fail.
     script: |
       topic system
       breaker off
       arrivals 4
       service 200 ms
       timeout 600 ms
-      run 500 ms
+      run 400 ms
+      note "Server S2 is about to stop responding. A call with no response after 600 ms is retried, and may go to any server." auto
+      run 100 ms
       hang S2
       run 5 s
       expect gaveup = 0 and overall.p95 > 900 ms
+      note "No call failed, but the p95 latency rose from 200 ms to over 900 ms."  # TRY Set Maximum attempts to 1, and watch calls fail.
   - name: Online store
     id: online-store
     description: Calls become orders, which pass through a queue into three database shards.
@@ -29,9 +28,6 @@ scenarios:
     settings: [arrivals, consumers, work]
     panels: [requests, orders]
     rules: [Server finishes a request, Consumer stores an order, Shard replicates a write]
-    moments: [first-order, first-stored, storing]
-    result: Customers got their responses without waiting for the database.
-    try: Crash D1, and watch its follower take over.
     script: |
       topic system
       arrivals 4
@@ -41,9 +37,11 @@ scenarios:
       replicas 2
       visibility 2 s
       work 200 ms
+      note "Calls become orders, which pass through a queue into three database shards." auto
       call
       run until orders.stored >= 10
       expect gaveup = 0
+      note "Customers got their responses without waiting for the database."  # TRY Crash D1, and watch its follower take over.
   - name: Retry storm
     id: retry-storm
     description: A three-second spike fills the queues, and retries keep them full after it ends.
@@ -51,10 +49,6 @@ scenarios:
     settings: [arrivals, attempts, breaker]
     panels: [requests, load]
     rules: [Client makes an attempt, Load balancer gets a request, Attempt fails or times out]
-    moments: [{at: dial.turned, label: Spike begins}, overload, {at: dial.turned, label: Spike ends}, storm]
-    opens: time >= 1500 ms
-    result: The spike is over, but retries keep the servers overloaded.
-    try: Shed late requests, and watch calls succeed again.
     script: |
       topic system
       breaker off
@@ -63,12 +57,15 @@ scenarios:
       queue 20
       timeout 1 s
       arrivals 20
-      run 2 s
+      run 1500 ms
+      note "A three-second spike fills the queues, and retries keep them full after it ends." auto
+      run 500 ms
       arrivals 60
       run 3 s
       arrivals 20
       run 4 s
       expect goodput.rate = 0 and load > 40
+      note "The spike is over, but retries keep the servers overloaded."  # TRY Shed late requests, and watch calls succeed again.
   - name: Shard goes down
     id: shard-goes-down
     description: Both replicas of a shard crash. Orders pile up, but customers see no errors.
@@ -77,10 +74,6 @@ scenarios:
     settings: [arrivals, consumers, limit]
     panels: [requests, orders, dashboard]
     rules: [Server finishes a request, Consumer stores an order, Shard replicates a write]
-    moments: [{at: server.crashed, label: Shard crashes}, stuck, backlog]
-    opens: time >= 1500 ms
-    result: Every call succeeded, but the orders are piling up in the queue.
-    try: Restart both replicas, and watch the backlog drain.
     script: |
       topic system
       arrivals 4
@@ -89,11 +82,14 @@ scenarios:
       shards 3
       replicas 2
       visibility 2 s
-      run 2 s
+      run 1500 ms
+      note "Both replicas of a shard crash. Orders pile up, but customers see no errors." auto
+      run 500 ms
       crash D2
       crash D2b
       run until orders.open >= 17
       expect gaveup = 0
+      note "Every call succeeded, but the orders are piling up in the queue."  # TRY Restart both replicas, and watch the backlog drain.
   - name: Night shift
     id: night-shift
     description: You are on call until 06:00, and one incident follows another.
@@ -101,10 +97,6 @@ scenarios:
     settings: [health-check, receives, consumers]
     panels: [requests, orders, dashboard]
     rules: [Attempt fails or times out, Consumer stores an order, Shard replicates a write]
-    moments: [balance.hung, {at: queue.poisoned, label: Poison message}, {at: shard.promoted, label: Failover}]
-    opens: time >= 4500 ms
-    result: After three incidents, over 98% of calls have still succeeded.
-    try: Set Maximum deliveries to 2 to get rid of the poison order, and play on.
     script: |
       topic system
       arrivals 6
@@ -115,9 +107,11 @@ scenarios:
       work 50 ms
       visibility 2 s
       night
-      run 15500 ms
+      run 4500 ms
+      note "You are on call until 06:00, and one incident follows another." auto
+      run 11 s
       expect available > 0.98 and count(role.* = primary) = 3
-
+      note "After three incidents, over 98% of calls have still succeeded."  # TRY Set Maximum deliveries to 2 to get rid of the poison order, and play on.
 actions:
   - {verb: call, label: Make a call}
   - {verb: crash, label: Crash a server}
@@ -479,20 +473,42 @@ rules:
         events: [system.shards_in_touch]
       - text: "if they stop: promote a follower"
         events: [shard.suspected, shard.view_decided, shard.promoted]
-milestones:
-  - {event: system.incident, label: ["Incident at {server}", Incident]}
+events:
+  - event: system.incident
+    label: ["Incident at {server}", Incident]
+    causes:
+      - {after: []}
   - {event: system.evening, label: Shift begins}
-  - {event: system.morning, label: Shift ends}
-sentences:
-  - {events: breaker.opened, if: "state = open"}
-  - {events: balance.picked, say: "Call {call} goes to {server}, as request {request}."}
-causes:
-  - {events: breaker.opened, after: [retry.failed, retry.timed_out, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}
-  - {events: breaker.closed, after: retry.succeeded}
-  - {events: [balance.hung, server.crashed], after: system.incident}
-  - {events: [system.incident, system.morning]}
-  - {events: shard.view_decided, after: shard.suspected}
-routine: [queue.published, network.lost, retry.gave_up, queue.done, queue.failed, queue.shown, shard.answered, shard.gave_up, shard.cache_healed]
+  - event: system.morning
+    label: Shift ends
+    causes:
+      - {after: []}
+  - event: breaker.opened
+    if: state = open
+    causes:
+      - {after: [retry.failed, retry.timed_out, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}
+  - {event: balance.picked, say: "Call {call} goes to {server}, as request {request}."}
+  - event: breaker.closed
+    causes:
+      - {after: retry.succeeded}
+  - event: balance.hung
+    causes:
+      - {after: system.incident}
+  - event: server.crashed
+    causes:
+      - {after: system.incident}
+  - event: shard.view_decided
+    causes:
+      - {after: shard.suspected}
+  - {event: queue.published, tell: never}
+  - {event: network.lost, tell: never}
+  - {event: retry.gave_up, tell: never}
+  - {event: queue.done, tell: never}
+  - {event: queue.failed, tell: never}
+  - {event: queue.shown, tell: never}
+  - {event: shard.answered, tell: never}
+  - {event: shard.gave_up, tell: never}
+  - {event: shard.cache_healed, tell: never}
 situations:
   - id: storm
     after: retry.wasted
@@ -502,7 +518,7 @@ situations:
     since: [retry.succeeded, breaker.opened, dial.turned]
     tone: trouble
     label: Retry storm
-    headline: "Retry storm: the servers are busy, but no call succeeds."
+    say: "Retry storm: the servers are busy, but no call succeeds."
     why: Requests time out in the queues, and their retries join the same queues.
   - id: overload
     after: balance.queued
@@ -512,7 +528,7 @@ situations:
     times: 10
     tone: trouble
     label: Overload
-    headline: Requests have piled up at every server.
+    say: Requests have piled up at every server.
     why: They have arrived faster than the servers can finish them.
   - id: spike
     after: dial.turned
@@ -521,7 +537,7 @@ situations:
     since: dial.turned
     tone: trouble
     label: Spike begins
-    headline: Calls now arrive faster than the servers can finish them.
+    say: Calls now arrive faster than the servers can finish them.
     why: At 100 ms per request, a server can finish only 10 per second.
   - id: recovered
     after: retry.succeeded
@@ -531,14 +547,14 @@ situations:
     since: retry.wasted
     tone: recovery
     label: Goodput returns
-    headline: Calls are succeeding again.
+    say: Calls are succeeding again.
     why: The servers now respond before the clients time out.
   - id: failing-fast
     after: [system.attempt_refused, system.call_refused]
     while: state = open
     tone: trouble
     label: Failing fast
-    headline: The open breaker keeps new attempts from the servers.
+    say: The open breaker keeps new attempts from the servers.
     why: Failing fast gives the servers time to recover.
   - id: backlog
     after: queue.published
@@ -547,7 +563,7 @@ situations:
     since: queue.refused
     tone: trouble
     label: Orders pile up
-    headline: A backlog of orders is waiting to be stored.
+    say: A backlog of orders is waiting to be stored.
     why: Customers do not notice, because a call returns once its order is queued.
   - id: stuck
     after: network.lost
@@ -557,7 +573,7 @@ situations:
     since: [server.restarted, shard.promoted]
     tone: trouble
     label: Writes fail
-    headline: The consumers cannot write to {to}, which is down.
+    say: The consumers cannot write to {to}, which is down.
     why: A consumer that tries is stuck until it gives up, and takes no other orders.
   - id: drained
     after: system.stored
@@ -565,7 +581,7 @@ situations:
     if: orders.open <= 2
     tone: recovery
     label: Backlog drained
-    headline: The consumers have caught up with the orders.
+    say: The consumers have caught up with the orders.
     why: The queue held the backlog until they could handle it.
   - id: poison
     after: system.not_stored
@@ -573,7 +589,7 @@ situations:
     if: dial.receives = none and event.message > 0 and flaws = none
     tone: trouble
     label: Endless retries
-    headline: A poison order keeps failing and coming back.
+    say: A poison order keeps failing and coming back.
     why: With no limit on deliveries, it wastes the consumers' time indefinitely.
   - id: masked
     after: retry.succeeded
@@ -582,7 +598,7 @@ situations:
     times: 3
     since: [retry.gave_up, system.degraded, breaker.opened]
     label: Failure masked
-    headline: A server is hung, but calls succeed on a retry.
+    say: A server is hung, but calls succeed on a retry.
     why: When an attempt goes to the hung server, the client must wait for a timeout before it retries.
   - id: timeout
     after: retry.timed_out
@@ -590,7 +606,7 @@ situations:
     times: 1
     tone: trouble
     label: First timeout
-    headline: Call {call} gets no response, so its attempt times out.
+    say: Call {call} gets no response, so its attempt times out.
     why: The client abandons that request (×), because a hung server might never respond.
   - id: saved
     after: retry.succeeded
@@ -598,19 +614,19 @@ situations:
     times: 1
     tone: recovery
     label: Retry succeeds
-    headline: Call {call} succeeds on a retry.
+    say: Call {call} succeeds on a retry.
     why: The user sees a slower response instead of an error.
   - id: first-order
     after: queue.published
     if: event.message = 1
     label: Order queued
-    headline: A server queues the first order and responds at once.
+    say: A server queues the first order and responds at once.
     why: A consumer will write the order to the database later.
   - id: first-stored
     after: system.stored
     times: 1
     label: Order stored
-    headline: "{consumer} has stored an order in the database."
+    say: "{consumer} has stored an order in the database."
     why: The order's key determines which shard holds it.
   - id: storing
     after: system.stored
@@ -619,7 +635,7 @@ situations:
     times: 7
     since: [server.crashed, balance.hung, queue.shown]
     label: Steady flow
-    headline: Orders flow through the queue into the shards.
+    say: Orders flow through the queue into the shards.
     why: The consumers are keeping up, so the backlog is small.
   - id: steady
     after: retry.succeeded
@@ -628,5 +644,5 @@ situations:
     times: 20
     since: [retry.backs_off, retry.gave_up, system.call_refused, balance.hung, server.crashed, dial.turned]
     label: Calls succeed
-    headline: Calls are succeeding on their first attempt.
+    say: Calls are succeeding on their first attempt.
     why: While nothing fails, there is nothing to retry.

@@ -12,7 +12,7 @@
 #include "frames/viewer.h"
 #include "lesson/files.h"
 #include "lesson/reader.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 namespace lockstep::frames {
 namespace {
@@ -21,7 +21,7 @@ using FactSet = std::set<std::string, std::less<>>;
 
 // "log.1" also fits a fact such as SERVER.PERCENTILE, so a literal first word takes precedence.
 std::vector<std::string> factsMeantBy(const std::string& pattern, const TopicInfo& topic) {
-    const std::vector<std::string> names = slides::factNames(pattern, topic);
+    const std::vector<std::string> names = session::factNames(pattern, topic);
     const std::string first = pattern.substr(0, pattern.find('.')) + '.';
     std::vector<std::string> literal = names;
     std::erase_if(literal, [&](const std::string& name) { return !name.starts_with(first); });
@@ -76,8 +76,8 @@ figures::View feedbackView(const lesson::Lesson& lesson, const lesson::Stop& sto
     const drawing::Size pixels = figures::lessonDiagramPixels;
     figures::View view{{pixels.width / figures::screenScale, pixels.height / figures::screenScale},
                        false};
-    slides::applyLessonView(view, viewOfFeedback(lesson, stop.page, piece),
-                            stop.run->topic().info());
+    session::applyLessonView(view, viewOfFeedback(lesson, stop.page, piece),
+                             stop.run->topic().info());
     return view;
 }
 

@@ -12,7 +12,7 @@
 #include "drawing/slide_page.h"
 #include "frames/viewer.h"
 #include "kernel/offers.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 #include "slides/live_deck.h"
 
 namespace lockstep::frames {
@@ -158,7 +158,7 @@ std::vector<drawing::Mark> plainPicture(session::Simulation& simulation, const l
     view.state.instant = simulation.playback.instant(page);
     view.state.instant.isNarrated = false;
     view.state.animation = simulation.playback.animation();
-    slides::applyLessonView(view, page, run.topic().info());
+    session::applyLessonView(view, page, run.topic().info());
     drawing::Figure figure =
         at(buildFigure(diagramsOf(run), run.moment(), view), simulation.run.shownTime().count());
     for (drawing::Mark& mark : figure.marks) {

@@ -9,7 +9,7 @@
 #include "lesson/stopwatch.h"
 #include "session/playback/reached_milestones.h"
 #include "session/playback/story.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 #include "svg/writer.h"
 
 namespace lockstep::frames {
@@ -128,7 +128,7 @@ void Viewer::rebuild() {
     view.state.spotlight = simulation_.playback.spotlight(page);
     view.state.instant = simulation_.playback.instant(page);
     view.state.animation = simulation_.playback.animation();
-    slides::applyLessonView(view, page, frame_.run->topic().info());
+    session::applyLessonView(view, page, frame_.run->topic().info());
     frame_.view = view;
     frame_.figure = *simulation_.diagram.build(*frame_.topic, std::move(view));
     // This simulation has no lesson, which would rule out adding nodes.

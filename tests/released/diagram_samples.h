@@ -8,7 +8,7 @@
 
 #include "lesson/stops.h"
 #include "released/item_list.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 namespace lockstep::released {
 
@@ -29,8 +29,8 @@ inline const figures::TopicFigures& diagramsOf(const Timeline& run) {
 // As the window draws it beside a lesson.
 inline drawing::Figure drawStop(const lesson::Stop& stop) {
     figures::View view = lessonView();
-    slides::applyLessonView(view, stop.view, stop.run->topic().info());
-    if (view.panels.empty()) view.minScale = slides::lessonMinScale;
+    session::applyLessonView(view, stop.view, stop.run->topic().info());
+    if (view.panels.empty()) view.minScale = session::lessonMinScale;
     return buildFigure(diagramsOf(*stop.run), momentOf(stop), view);
 }
 

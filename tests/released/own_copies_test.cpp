@@ -68,10 +68,10 @@ std::set<std::string> answerFacts(const lesson::Stop& answered) {
     const TopicInfo& topic = answered.run->topic().info();
     std::set<std::string> facts;
     for (const std::string& pattern : patterns)
-        for (std::string& name : slides::factNames(pattern, topic))
+        for (std::string& name : session::factNames(pattern, topic))
             facts.insert(std::move(name));
     for (const lesson::Reference& shown : ask.shownFacts)
-        for (const std::string& name : slides::factNames(shown.name, topic))
+        for (const std::string& name : session::factNames(shown.name, topic))
             facts.erase(name);
     return facts;
 }
@@ -135,7 +135,7 @@ void expectLegibleDiagrams(const std::vector<lesson::Stop>& stops) {
     for (const lesson::Stop& stop : stops) {
         if (!stop.run || !showsDiagram(stop.view.layout)) continue;
         EXPECT_THAT(
-            legibilityProblems(drawStop(stop), drawing::size::small * slides::lessonMinScale),
+            legibilityProblems(drawStop(stop), drawing::size::small * session::lessonMinScale),
             IsEmpty())
             << "page " << stop.page + 1;
     }

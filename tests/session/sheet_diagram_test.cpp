@@ -10,8 +10,8 @@
 #include "lesson/reader.h"
 #include "practice/round.h"
 #include "session/lesson/page_controller.h"
+#include "session/stage/lesson_view.h"
 #include "session/task/sheet_text.h"
-#include "slides/lesson_view.h"
 #include "support/paths.h"
 #include "svg/writer.h"
 
@@ -77,7 +77,7 @@ protected:
         const TopicInfo& topic = simulation.run.timeline().topic().info();
         figures::View view{size, false};
         view.minScale = figures::slideMinScale;
-        slides::applyLessonView(view, simulation.flow.view(), topic);
+        session::applyLessonView(view, simulation.flow.view(), topic);
         if (instead) view.work = std::make_shared<const Work>(*instead);
         return *diagram.build(*allFigures.find(topic.id), view);
     }

@@ -1,11 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/commands/commands.h"
+#include "session/stage/stage_bar.h"
 
 namespace lockstep::session {
 namespace command_table {
 
 using enum CommandSpec::Flag;
 constexpr unsigned runOrSetUp = needsRun | worksInSetUp;
+
+const char* ifIdle(const Simulation& simulation) {
+    return simulation.run.canStep() ? nullptr
+                                    : "The simulation is idle. Choose an action to continue.";
+}
+
+const char* ifAtStart(const Simulation& simulation) {
+    return simulation.run.timeline().step() > 0 ? nullptr : "This is the start of the run.";
+}
+
+const char* ifAtEnd(const Simulation& simulation) {
+    return simulation.run.timeline().atTip() ? "This is the end of the run so far." : nullptr;
+}
+
+const char* ifSilent(const Simulation& simulation) {
+    return simulation.presenter.cue()
+               ? nullptr
+               : "“Why?” explains the sentence in the diagram, once there is one.";
+}
 
 constexpr CommandSpec fileSection[] = {
     {"new", "New run", "Ctrl+N", 0, "sandbox topic"},
@@ -45,7 +65,7 @@ constexpr CommandSpec editSection[] = {
     {"dials", "More settings", "D Ctrl+,", needsRun, "advanced options seed latency"},
 };
 constexpr CommandSpec sidePanelSection[] = {
-    {"right", "Show the side panel", "F9", needsRun, "hide"},
+    {"right", "Inspect", "F9 I", needsRun, "side panel show hide"},
     {"rules", "Rules", "Alt+0", needsRun | startsGroup, "pseudocode"},
     {"code", "C++", "Alt+1", needsRun, "source code"},
     {"state", "State", "Alt+2", needsRun, "facts"},
@@ -63,8 +83,8 @@ constexpr CommandSpec zoomSection[] = {
     {"fit", "Zoom to fit", "F 0", runOrSetUp | worksInLesson | startsGroup},
     {"zoomIn", "Zoom in", "Z", runOrSetUp | worksInLesson},
     {"zoomOut", "Zoom out", "Shift+Z", runOrSetUp | worksInLesson},
-    {"tableBack", "Scroll table backward", "Shift+Left", needsRun | startsGroup},
-    {"tableOn", "Scroll table forward", "Shift+Right", needsRun},
+    {"tableBack", "Scroll table backward", "Alt+Shift+Left", needsRun | startsGroup},
+    {"tableOn", "Scroll table forward", "Alt+Shift+Right", needsRun},
 };
 constexpr CommandSpec textSizeSection[] = {
     {"larger", "Increase text size", "Ctrl++ Ctrl+=", worksOverSheet, "font larger bigger"},
@@ -80,21 +100,31 @@ constexpr CommandSpec appearanceSection[] = {
     {"previousArea", "Previous pane", "Shift+F6", 0, "focus"},
 };
 constexpr CommandSpec playbackSection[] = {
-    {"play", "Play or pause", "Space", needsRun, "stop", "Play"},
-    {"step", "Step", "Right . PgDown", needsRun, "forward"},
-    {"back", "Step back", "Left , PgUp", needsRun, "rewind", "Back"},
-    {"next", "Next milestone", "] Ctrl+Right", needsRun, "skip"},
+    {"next", "Next", "Right PgDown ] Ctrl+Right", needsRun, "milestone skip forward", nullptr,
+     goOn},
+    {"previous", "Back", "Left PgUp [ Ctrl+Left", needsRun, "previous milestone", nullptr,
+     [](Simulation& s) { s.playback.back(); }},
+    {"play", "Play or pause", "Space", needsRun, "stop", "Play",
+     [](Simulation& s) { s.playback.toggle(); }},
+    {"step", "Step", "Shift+Right .", needsRun | startsGroup, "forward", nullptr,
+     [](Simulation& s) { s.run.step(); }, ifIdle},
+    {"back", "Step back", "Shift+Left ,", needsRun, "rewind", nullptr,
+     [](Simulation& s) { s.run.back(); }, ifAtStart},
 };
 constexpr CommandSpec positionSection[] = {
-    {"previous", "Previous milestone", "[ Ctrl+Left", needsRun},
-    {"start", "Go to start", "Home", needsRun, "rewind replay"},
-    {"end", "Go to end", "End", needsRun},
+    {"start", "Go to start", "Home", needsRun, "rewind replay", nullptr,
+     [](Simulation& s) { s.run.goToStart(); }, ifAtStart},
+    {"end", "Go to end", "End", needsRun, "", nullptr, [](Simulation& s) { s.run.goToTip(); },
+     ifAtEnd},
     {"branches", "Branches", "B", needsRun},
 };
 constexpr CommandSpec speedSection[] = {
-    {"faster", "Faster", "+ =", needsRun},
-    {"slower", "Slower", "-", needsRun},
-    {"pace", "Switch between Guided and Steady", "Shift+G", needsRun},
+    {"faster", "Faster", "+ =", needsRun, "", nullptr,
+     [](Simulation& s) { s.playback.speed.faster(); }},
+    {"slower", "Slower", "-", needsRun, "", nullptr,
+     [](Simulation& s) { s.playback.speed.slower(); }},
+    {"pace", "Switch between Guided and Steady", "Shift+G", needsRun, "", nullptr,
+     [](Simulation& s) { s.playback.speed.togglePace(); }},
 };
 constexpr CommandSpec scenarioSection[] = {
     {"actions", "Actions", "", needsRun | isList | startsGroup},
@@ -121,7 +151,10 @@ constexpr CommandSpec networkSection[] = {
     {"server9", "Actions for server 9", "9", needsRun | isUnlisted},
 };
 constexpr CommandSpec analysisSection[] = {
-    {"why", "Why did this happen?", "Y", needsRun | startsGroup, "explain cause", "Why?"},
+    {"why", "Why did this happen?", "Y", needsRun | startsGroup, "explain reason", "Why?",
+     [](Simulation& s) { s.presenter.toggleWhy(); }, ifSilent},
+    {"causes", "Replay how we got here", "Shift+Y", needsRun, "why explain cause", nullptr,
+     [](Simulation& s) { s.playback.replayCauses(); }, ifSilent},
     {"invariants", "Invariants", "", runOrSetUp | isList, "safety"},
     {"search", "Find a violation…", "E", needsRun, "counterexample model checker explore"},
     {"compare", "Switch between Run and Compare", "C", needsRun,
@@ -174,7 +207,7 @@ constexpr CommandSpec helpSection[] = {
 constexpr CommandSection sections[] = {
     {"File", nullptr, fileSection},           {"File", "Table rows", rowSection},
     {"File", nullptr, exitSection},           {"Edit", nullptr, editSection},
-    {"View", "Side panel", sidePanelSection}, {"View", nullptr, viewSection},
+    {"View", "Inspect", sidePanelSection},    {"View", nullptr, viewSection},
     {"View", "Zoom and scroll", zoomSection}, {"View", "Text size", textSizeSection},
     {"View", nullptr, appearanceSection},     {"Simulation", nullptr, playbackSection},
     {"Simulation", "Go to", positionSection}, {"Simulation", "Pace and speed", speedSection},

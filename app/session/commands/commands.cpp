@@ -6,6 +6,7 @@
 
 #include "kernel/unicode.h"
 #include "script/split.h"
+#include "session/run/simulation.h"
 
 namespace lockstep::session {
 
@@ -22,6 +23,18 @@ const CommandSpec* findCommand(std::string_view id) {
             if (id == command.id) return &command;
     }
     return nullptr;
+}
+
+const char* refusalOf(const CommandSpec& command, const Simulation& simulation) {
+    if (!simulation.run.hasTimeline()) return "Open a topic or a run first.";
+    if (simulation.setUp.isOpen() && !command.has(CommandSpec::worksInSetUp))
+        return "Leave Set up first.";
+    return command.refusal ? command.refusal(simulation) : nullptr;
+}
+
+void perform(const CommandSpec& command, Simulation& simulation) {
+    if (const char* refusal = refusalOf(command, simulation)) return simulation.run.tell(refusal);
+    command.action(simulation);
 }
 
 std::string keyLabel(std::string key) {

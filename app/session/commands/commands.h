@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every command of the application, declared once. Menus, buttons, shortcuts, help and the command
-// search read this table, on the desktop and in the browser. A front end binds an id to its work,
+// search read this table, on the desktop and in the browser. A command that needs only the
+// simulation has its action and its refusal in its row. A front end binds any other id to its work,
 // and leaves out the commands that it does not bind.
 #pragma once
 
@@ -10,6 +11,8 @@
 #include <vector>
 
 namespace lockstep::session {
+
+struct Simulation;
 
 struct CommandSpec {
     enum Flag : unsigned {
@@ -28,6 +31,9 @@ struct CommandSpec {
     unsigned flags = 0;
     const char* synonyms = "";     // more words that find it in a search
     const char* button = nullptr;  // a shorter label for its button
+    void (*action)(Simulation&) = nullptr;
+    // Why it is not possible now, or null. It is asked only if there is a run.
+    const char* (*refusal)(const Simulation&) = nullptr;
 
     bool has(Flag flag) const { return (flags & flag) != 0; }
     std::vector<std::string> keyList() const;
@@ -46,6 +52,10 @@ struct CommandSection {
 std::span<const CommandSection> commandSections();
 // Null if there is no such command.
 const CommandSpec* findCommand(std::string_view id);
+// Why a command with an action is not possible now. Null if it is.
+const char* refusalOf(const CommandSpec& command, const Simulation& simulation);
+// Does its action, or else tells the user its refusal.
+void perform(const CommandSpec& command, Simulation& simulation);
 // The ids of the entries of the Export button. An empty id is a separator.
 std::span<const char* const> exportCommands();
 

@@ -205,7 +205,6 @@ bool DiagramController::press(drawing::Point at, double slop) {
         simulation_.run.tell(state.form->error);
     closeForm();
     if (!isInteractive() || state.form) return false;
-    simulation_.playback.showSentMessages();
     state.drag.emplace(state.scene(), at, state.time(), slop);
     // A lesson does not resume by itself, so a stray click must not pause it.
     if (!simulation_.flow.showsLessonDiagram() || state.drag->holdsMovingItem()) {

@@ -62,9 +62,12 @@ ScenePointer SceneBuilder::build(const EditPreview* preview) {
     if (scene->controls.canChangeHeader && !flow.isPresenting() && !view_.work && !view_.findings)
         addButton(*scene, !preview && (button_.isEmpty() || view_.state.animation.steps.empty()));
     if (flow.isPresenting()) drawing::strengthenForProjector(scene->figure);
-    if (!topic_->timeStep) return scene;
-    reflow_.apply(scene->figure, shown_ ? shown_->figure : scene->figure, view_.state.animation);
-    shown_ = scene;
+    if (topic_->timeStep) {
+        reflow_.apply(scene->figure, shown_ ? shown_->figure : scene->figure,
+                      view_.state.animation);
+        shown_ = scene;
+    }
+    simulation_.presenter.finishScene(*scene);
     return scene;
 }
 

@@ -18,8 +18,7 @@ bool PageController::hasReached(const lesson::RunPosition& end) const {
 // The text that follows must not give away the result of a step that is still moving.
 bool PageController::hasWatchedAll() const {
     if (!watched() || !hasReached(watched()->end)) return false;
-    const Playback& playback = simulation_.playback;
-    return !animates_() || playback.isPlaying() || !playback.isAnimating();
+    return !animates_() || !simulation_.playback.isAnimating();
 }
 
 std::optional<double> PageController::secondsUntilTick() const {

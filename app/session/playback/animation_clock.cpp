@@ -18,8 +18,6 @@ constexpr double maxHurry = 2.5;
 void AnimationClock::reach(Step step, Time time, const Events& events,
                            const figures::StepTiming& timing, bool isSlow) {
     latest_ = step;
-    timing_ = timing;
-    if (!isSlow) untilShown_ = std::max(untilShown_, timing.fastCue);
     const double seconds = isSlow ? timing.slow : timing.fast;
     if (seconds <= 0) return;
     std::vector<figures::MovingStep>& steps = animation_.steps;
@@ -31,7 +29,6 @@ void AnimationClock::reach(Step step, Time time, const Events& events,
 void AnimationClock::wait(double seconds) {
     constexpr double roundingError = 1e-9;
     if (seconds <= 0) return;
-    untilShown_ = std::max(0.0, untilShown_ - seconds);
     const double hurry =
         std::clamp(static_cast<double>(animation_.steps.size()) / maxUnhurriedSteps, 1.0, maxHurry);
     for (figures::MovingStep& step : animation_.steps) {
@@ -47,7 +44,6 @@ void AnimationClock::wait(double seconds) {
 
 void AnimationClock::clear() {
     animation_.steps.clear();
-    untilShown_ = 0;
     animation_.isFullSpeed = false;
 }
 

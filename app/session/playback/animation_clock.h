@@ -21,19 +21,12 @@ public:
     // Until the latest slow step has come to rest, and until every step has.
     double slowSecondsLeft() const;
     double secondsLeft() const;
-    // Until the picture has shown the events of every fast step so far.
-    double secondsUntilShown() const { return untilShown_; }
-    // Null once it has left the screen.
-    const figures::MovingStep* latestStep() const { return animation_.find(latest_); }
-    const figures::StepTiming& latestTiming() const { return timing_; }
 
     void follow(drawing::ItemId token) { animation_.followed = std::move(token); }
 
 private:
     figures::Animation animation_;
     Step latest_ = 0;
-    figures::StepTiming timing_;
-    double untilShown_ = 0;
 };
 
 }  // namespace lockstep::session

@@ -6,7 +6,7 @@
 #include <span>
 
 #include "kernel/step_trace.h"
-#include "session/playback/sentence_truth.h"
+#include "session/playback/event_entries.h"
 
 namespace lockstep::session {
 namespace {
@@ -157,12 +157,12 @@ std::vector<Step> findTriggers(const StepTrace& trace, const Timeline& timeline,
 }
 
 // The first few kinds of trouble that begin between two steps.
-std::vector<SituationPointer> troubleBetween(Story& story, Step first, Step last) {
+std::vector<SituationPointer> troubleBetween(CueTable& cues, Step first, Step last) {
     constexpr std::size_t maxSituations = 4;
     std::vector<SituationPointer> found;
     std::set<const lesson::Sandbox::Situation*> kinds;
     for (Step step = first + 1; step < last && found.size() < maxSituations; ++step) {
-        SituationPointer one = story.beginningAt(step);
+        SituationPointer one = cues.situationBeginningAt(step);
         if (one && isTrouble(*one) && kinds.insert(one->spec).second)
             found.push_back(std::move(one));
     }
@@ -179,16 +179,14 @@ bool hasRecentFailure(const Timeline& timeline) {
     return later != steps.begin() && isRecentStep(later[-1], timeline);
 }
 
-bool isAboutFailures(const Narration& headline, const Timeline& timeline) {
-    const bool isFailure =
-        headline.event && headline.event->kind == failureKindOf(timeline.topic().info());
-    return !headline.breaksPromise &&
-           (headline.situation ? isTrouble(*headline.situation) : isFailure) &&
-           hasRecentFailure(timeline);
+bool isAboutFailures(const Cue& cue, const Timeline& timeline) {
+    const bool isFailure = cue.event && cue.event->kind == failureKindOf(timeline.topic().info());
+    return cue.source != Cue::Source::violation &&
+           (cue.situation ? isTrouble(*cue.situation) : isFailure) && hasRecentFailure(timeline);
 }
 
 FailureCauses causesOfFailure(const Timeline& timeline, const drawing::ItemId& followed,
-                              Story* story) {
+                              CueTable& cues) {
     const Step now = timeline.step();
     StepTrace trace(timeline, now > maxFailureLookback ? now - maxFailureLookback : 1);
     while (trace.last() < now && trace.extend()) {
@@ -205,13 +203,13 @@ FailureCauses causesOfFailure(const Timeline& timeline, const drawing::ItemId& f
         const Events& events = trace.at(step).events;
         if (std::any_of(events.begin(), events.end(), isMilestone)) steps.insert(step);
     }
-    FailureCauses causes{tokenOfEvent(*failure.event), {}, {}};
+    FailureCauses causes{tokenOfEvent(*failure.event), {}};
     const std::vector<Step> triggers = findTriggers(trace, timeline, failure);
     steps.insert(triggers.begin(), triggers.end());
-    if (story && !triggers.empty())
-        causes.situations = troubleBetween(*story, triggers.front(), path.front());
-    for (const SituationPointer& situation : causes.situations)
-        steps.insert(situation->step);
+    if (!triggers.empty()) {
+        for (const SituationPointer& one : troubleBetween(cues, triggers.front(), path.front()))
+            steps.insert(one->step);
+    }
     causes.chain.steps.assign(steps.begin(), steps.end());
     return causes;
 }

@@ -14,10 +14,8 @@
 #include "kernel/network_play.h"
 #include "kernel/step_trace.h"
 #include "kernel/step_words.h"
-#include "session/playback/sentence_truth.h"
-#include "session/playback/situation.h"
+#include "session/playback/event_entries.h"
 #include "session/sandbox/sandbox_settings.h"
-#include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {
 namespace {
@@ -55,19 +53,6 @@ std::string fillTemplate(std::string_view pattern, const EventFields& fields) {
         pattern.remove_prefix(close + 1);
         result += text::valueBefore(pattern, *value);
     }
-}
-
-const lesson::Sandbox::Milestone* findMilestone(const Event& event, const EventFields& fields,
-                                                const lesson::Sandbox& content) {
-    for (const lesson::Sandbox::Milestone& entry : content.milestones) {
-        if (entry.event.name == event.kind->id && (!entry.isFlawed || event.sentence.flaw) &&
-            (entry.field.empty() || findEventField(fields, entry.field)))
-            return &entry;
-    }
-    // A topic that is built from others shares their events, whose ids start with their topic's.
-    const std::string id = event.kind->id;
-    const lesson::Sandbox& owner = lesson::builtInSandbox(id.substr(0, id.find('.')));
-    return &owner == &content ? nullptr : findMilestone(event, fields, owner);
 }
 
 // A change of a setting is described with the labels that the settings panel has.
@@ -108,9 +93,9 @@ MilestoneText fillMilestone(const Event& event, EventFields fields, const Setup&
                             const lesson::Sandbox& content) {
     if (event.kind == &network::dialTurned) useSettingLabels(fields, setup, content);
     MilestoneText result;
-    if (const auto* entry = findMilestone(event, fields, content)) {
+    if (const auto* entry = findTitles(event, content)) {
         result = {fillFirstTemplate(entry->labels, fields, maxMilestoneLabel),
-                  fillFirstTemplate(entry->headlines, fields, maxMilestoneHeadline)};
+                  fillFirstTemplate(entry->titles, fields, maxMilestoneHeadline)};
     }
     const MilestoneText change = settingChange(event, setup, content);
     if (!change.label.empty()) result.label = change.label;
@@ -269,12 +254,27 @@ EventFields labeledFields(const Event& event, const Events& step, const Setup& s
     std::vector<std::string> subjects;
     for (const Event& other : step) {
         const auto subject = other.kind == event.kind ? subjectOf(other) : std::nullopt;
-        if (subject) subjects.push_back(fieldLabel(subject->value, setup));
+        if (subject && std::ranges::count(subjects, fieldLabel(subject->value, setup)) == 0)
+            subjects.push_back(fieldLabel(subject->value, setup));
     }
     if (subjects.size() < 2) return fields;
     fields.emplace_back("all", text::list(subjects));
     fields.emplace_back("several", std::to_string(subjects.size()));
     return fields;
+}
+
+std::string fillWording(const std::vector<lesson::Reference>& templates, const Event& event,
+                        const Events& related, const Setup& setup) {
+    if (templates.empty()) return {};
+    EventFields fields = labeledFields(event, related, setup);
+    const std::optional<NamedField> subject = subjectOf(event);
+    for (const Event& other : related) {
+        const Field* same = subject ? other.find(subject->name) : nullptr;
+        if (!same || *same != subject->value) continue;
+        for (auto& field : labeledFields(other, setup))
+            fields.push_back(std::move(field));
+    }
+    return fillFirstTemplate(templates, fields, std::string::npos);
 }
 
 std::string sentenceForSeveral(const Moment& moment) {
@@ -283,8 +283,9 @@ std::string sentenceForSeveral(const Moment& moment) {
     const Setup& setup = moment.after->setup();
     const EventFields fields = labeledFields(*event, *moment.events, setup);
     if (!findEventField(fields, "several")) return {};
-    const std::string forAll = rewordedSentence(*event, *moment.events, setup);
-    return forAll == rewordedSentence(*event, {}, setup) ? std::string() : forAll;
+    const auto& own = wordingOf(*event, lesson::builtInSandbox(setup.scenario.topic)).sentences;
+    const std::string forAll = fillWording(own, *event, *moment.events, setup);
+    return forAll == fillWording(own, *event, {}, setup) ? std::string() : forAll;
 }
 
 std::string fillFirstTemplate(const std::vector<lesson::Reference>& templates,
@@ -313,30 +314,16 @@ MilestoneText milestoneText(const Event& event, const Setup& setup,
     return fillMilestone(event, labeledFields(event, setup), setup, content);
 }
 
-Step stepsToNextHeadline(const Timeline& timeline) {
-    constexpr Step maxSteps = 200;
-    const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
-    if (!mayLookAhead(content, timeline)) return 0;
-    StepTrace trace(timeline, timeline.step());
-    for (Step count = 1; count <= maxSteps && trace.extend(); ++count) {
-        const Event* event = milestoneEvent(trace.steps().back().events);
-        if (event && findMilestone(*event, fieldsOf(*event, timeline.setup()), content))
-            return count;
-    }
-    return 0;
-}
-
 MilestoneText milestoneText(const Narration& narration, const Timeline& timeline) {
     if (narration.violated) {
         return {violationLabel, text::message("The invariant “{invariant}” is violated.",
                                               {{"invariant", narration.violated->title}})};
     }
-    if (narration.situation) return {narration.situation->label(timeline.setup()), narration.what};
     if (!narration.event) return {{}, narration.what};
     const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
     const Events& events = narration.events ? *narration.events : timeline.events();
     EventFields fields = labeledFields(*narration.event, events, timeline.setup());
-    const auto* entry = findMilestone(*narration.event, fields, content);
+    const auto* entry = findTitles(*narration.event, content);
     if (entry && !entry->overlaps.name.empty()) {
         const ServerSet quorum = decidersOf(events);
         std::string overlap = quorumOverlap(quorum, fields, entry->overlaps.name, timeline);

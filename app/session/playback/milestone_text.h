@@ -13,7 +13,7 @@ namespace lockstep::session {
 
 struct MilestoneText {
     std::string label;     // for the timeline: "S3 elected"
-    std::string headline;  // for the projector: "S3 wins 3 of 5 votes and leads term 1."
+    std::string headline;  // for a figure: "S3 wins 3 of 5 votes and leads term 1."
 };
 
 // A longer text gives way to the event's next template, if it has one. No word is ever cut.
@@ -27,12 +27,9 @@ const Event* milestoneEvent(const Events& events);
 // An event without a template has no label, and its first sentence is the headline.
 MilestoneText milestoneText(const Event& event, const Setup& setup, const lesson::Sandbox& content);
 
-// The same for a narrated step, such as Playback::narration(), which may be a violation. A hidden
-// or silent step keeps the narration's first line as its headline.
+// The same for a narrated step, which may be a violation. A silent step keeps the narration's first
+// line as its headline.
 MilestoneText milestoneText(const Narration& narration, const Timeline& timeline);
-
-// The distance to the next step whose event has a headline, or 0 if there is none nearby.
-Step stepsToNextHeadline(const Timeline& timeline);
 
 // An event's fields by name, with the labels that the user has given to nodes and values.
 using EventFields = std::vector<std::pair<std::string, std::string>>;
@@ -40,6 +37,11 @@ EventFields labeledFields(const Event& event, const Setup& setup);
 // If the step has several events of this kind, `all` lists their subjects and `several` counts
 // them.
 EventFields labeledFields(const Event& event, const Events& step, const Setup& setup);
+
+// Fills the first template that it can. It may also name the fields of related events about the
+// same subject.
+std::string fillWording(const std::vector<lesson::Reference>& templates, const Event& event,
+                        const Events& related, const Setup& setup);
 
 // The sentence that tells all the events of the step's main kind, such as an outage of three hosts.
 // Empty if there is only one, or if the sandbox file has no such sentence.

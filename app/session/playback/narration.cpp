@@ -5,11 +5,8 @@
 
 #include "base/message.h"
 #include "base/text.h"
-#include "exercises/checking.h"
-#include "experiment/findings.h"
+#include "session/playback/event_entries.h"
 #include "session/playback/milestone_text.h"
-#include "session/playback/sentence_truth.h"
-#include "session/playback/situation.h"
 
 namespace lockstep::session {
 namespace {
@@ -38,13 +35,11 @@ Narration narrate(const Moment& moment, Citations citations) {
     }
     const Event* event = mainEvent(*moment.events);
     if (!event) return {quietStep(moment), {}};
-    return narrateEvent(moment, *event, citations);
-}
-
-Narration narrateEvent(const Moment& moment, const Event& event, Citations citations) {
-    const Telling both = describeForLearner(event, moment.after->setup(), citations, moment.before);
-    const std::string reworded = rewordedSentence(event, *moment.events, moment.after->setup());
-    return {reworded.empty() ? both.what : reworded, both.why, &event};
+    const Setup& setup = moment.after->setup();
+    const Telling both = describeForLearner(*event, setup, citations, moment.before);
+    const auto& own = wordingOf(*event, lesson::builtInSandbox(setup.scenario.topic)).sentences;
+    const std::string reworded = fillWording(own, *event, *moment.events, setup);
+    return {reworded.empty() ? both.what : reworded, both.why, event};
 }
 
 Narration narrate(const Timeline& timeline, Citations citations) {
@@ -66,7 +61,6 @@ Narration narrateStep(const Timeline& timeline, Step step, Citations citations) 
         narration =
             narrate({&before, &after, events.get(), step, after.now(), &timeline}, citations);
         narration.events = events;
-        narration.before = before.clone();
     };
     timeline.visitSteps(step, step, visit);
     for (const Break& found : timeline.breaks()) {
@@ -77,65 +71,15 @@ Narration narrateStep(const Timeline& timeline, Step step, Citations citations) 
     return narration;
 }
 
-Narration withSituation(Narration narration, std::shared_ptr<const Situation> situation,
-                        const AnyWorld& world) {
-    std::string headline = situation && !narration.breaksPromise ? situation->headline(world) : "";
-    if (headline.empty()) return narration;
-    narration.what = std::move(headline);
-    narration.why = situation->reason(world);
-    narration.situation = std::move(situation);
-    return narration;
-}
-
 bool hidesFlaws(const lesson::View& view) {
     return std::any_of(view.hiddenFacts.begin(), view.hiddenFacts.end(),
                        [](const lesson::Reference& fact) { return fact.name == "flaws"; });
-}
-
-bool isHidden(const Event* event, const lesson::View& view) {
-    return event && event->sentence.flaw && hidesFlaws(view);
-}
-
-Narration narrateInLesson(const Timeline& timeline, const lesson::View& view) {
-    if (view.work) {
-        const exercises::Sheet& sheet = *view.work->sheet;
-        if (view.work->showsAnswers) {
-            const bool hasMistakes = view.work->check && !view.work->check->isCorrect();
-            return {"These are the correct answers.",
-                    hasMistakes ? "Your mistakes are noted below their boxes." : ""};
-        }
-        if (sheet.layout == exercises::Sheet::Layout::node)
-            return {"Decide from what this node knows.", {}};
-        // The question's card says how to answer.
-        if (sheet.isMarking) return {"To clear a mark, select it again.", {}};
-        return {"To change an answer, select its blank again.", {}};
-    }
-    if (view.findings) {
-        if (view.hidesResults) return {"The results appear after your prediction.", {}};
-        return {view.findings->verdict.headline + '.', view.findings->verdict.detail};
-    }
-    // The question may still be a screen of text away.
-    if (view.isAsking) return {"Paused for a question.", {}};
-    if (timeline.step() == 0 && timeline.currentBreaks().empty())
-        return {"This is the initial state.", {}};
-    Narration narration = narrate(timeline, Citations::omit);
-    // The lesson's callout explains this moment.
-    if (!view.emphasis.callouts.empty() && !narration.breaksPromise) narration.why.clear();
-    return unlessHidden(std::move(narration), view);
-}
-
-Narration unlessHidden(Narration narration, const lesson::View& view) {
-    if (!isHidden(narration.event, view)) return narration;
-    Narration hidden{hiddenEventText, "Would a correct implementation do the same?"};
-    hidden.step = narration.step;
-    return hidden;
 }
 
 drawing::Ink inkOf(const Narration& narration) {
     using drawing::Ink;
     const Event* event = narration.event;
     if (narration.breaksPromise) return Ink::no;
-    if (narration.situation) return narration.situation->ink();
     if (!event) return Ink::accent;
     if (event->sentence.flaw) return Ink::no;
     switch (event->kind->glyph) {

@@ -14,8 +14,6 @@
 
 namespace lockstep::session {
 
-struct Situation;
-
 struct Narration {
     std::string what;                           // one sentence
     std::string why;                            // the rest; may be empty
@@ -23,37 +21,17 @@ struct Narration {
     bool breaksPromise = false;                 // that is what matters most
     std::shared_ptr<const Events> events = {};  // holds `event`, if the moment is gone
     const InvariantSpec* violated = nullptr;
-    std::shared_ptr<const AnyWorld> before = {};  // the world before `events`
-
-    // These are set in playback.
-    Step step = 0;
-    bool isHeld = false;     // it is more than a routine event
-    bool isPrelude = false;  // its step will tell a more important event shortly
-    std::shared_ptr<const Narration> later = {};      // what `why` tells, if it is a separate event
-    std::shared_ptr<const Situation> situation = {};  // that both lines tell
 };
 
 using lockstep::mainEvent;
 Narration narrate(const Moment& moment, Citations citations = Citations::keep);
-Narration narrateEvent(const Moment& moment, const Event& event, Citations citations);
 // The step that a run is at; a promise that it breaks goes before its events.
 Narration narrate(const Timeline& timeline, Citations citations = Citations::keep);
 // The same for any step of the current branch, which it replays.
 Narration narrateStep(const Timeline& timeline, Step step, Citations citations);
-// The same below a lesson's diagram. While a question is open, the step is not described, because
-// that could answer it. Neither is a flawed step, if the view hides the fact `flaws`.
-Narration narrateInLesson(const Timeline& timeline, const lesson::View& view);
-
-// Tells a situation in place of the step's event, unless the step violates an invariant.
-Narration withSituation(Narration narration, std::shared_ptr<const Situation> situation,
-                        const AnyWorld& world);
 
 // True while the learner is asked to identify a flaw, which nothing on screen may then name.
 bool hidesFlaws(const lesson::View& view);
-bool isHidden(const Event* event, const lesson::View& view);
-// Replaces the text of a hidden event.
-inline constexpr const char* hiddenEventText = "Watch this step closely.";
-Narration unlessHidden(Narration narration, const lesson::View& view);
 
 // The color of the bar beside the narration. It only repeats what the sentence says.
 drawing::Ink inkOf(const Narration& narration);

@@ -1,38 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// The mode, and the motion from one cue to the next. playback_cursor.cpp chooses the cues.
 #include "session/playback/playback.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <utility>
 
-#include "base/message.h"
-#include "base/precondition.h"
-#include "base/text.h"
-#include "lesson/stopwatch.h"
-#include "session/playback/beat_timing.h"
-#include "session/playback/milestone_text.h"
-#include "session/playback/story.h"
+#include "session/playback/cue_table.h"
+#include "session/playback/cue_words.h"
 
 namespace lockstep::session {
-
-namespace {
-
-constexpr Step stepsAFrame = 400;
-constexpr double clockRedrawSeconds = 0.05;
-constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
-                                             0.2,   0.5,   1,     2,    5,    10};
-
-// The introduction also stays while the first beat travels.
-double secondsToIntroduce(const Story& story, const Beat& beat) {
-    constexpr double lettersPerSecond = 25;
-    constexpr double longest = 4.8;  // something must happen within five seconds
-    const auto& outline = story.outline();
-    const auto letters = static_cast<double>(outline ? outline->description.size() : 0);
-    return std::max(milestoneSeconds, std::min(letters / lettersPerSecond, longest) - beat.travel);
-}
-
-}  // namespace
 
 bool anythingInFlight(const AnyWorld& world) {
     bool any = false;
@@ -41,401 +18,364 @@ bool anythingInFlight(const AnyWorld& world) {
 }
 
 Playback::Playback(Run& run) : run_(run) {
-    run_.interrupted.subscribe([this] {
-        pause();
-        isUserMove_ = true;
+    speed.changed.subscribe([this] {
+        if (leg_ && mode_ == Mode::playing && !isOnRoute()) {
+            leg_.reset();
+            if (!cue_) moveOn();
+        }
+        changed.notify();
     });
+    run_.takesAction = [this](const Action& action) { return takesOfferedAction(action); };
+    run_.interrupted.subscribe([this] {
+        if (!isOwnMove_) pause();
+    });
+    // An action starts a branch that does not contain the destination.
     run_.aboutToAct.subscribe([this] {
-        // An action starts a branch that does not contain the target.
-        if (target_) pause();
-        isUserMove_ = true;
+        if (isOnRoute()) pause();
+        leg_.reset();
+        if (mode_ == Mode::advancing) setMode(Mode::resting);
     });
     run_.replaced.subscribe([this] {
-        pacer_.reset();
-        isReleased_ = true;
-        lastJump_ = Jump::link;
-        // The new run may be of another topic, so the front end sets its timer again.
-        timeStep_ = nullptr;
-        followsClock_ = false;
+        // The new run may be of another topic, so the presenter sets its timer again.
+        setStepTimer(nullptr);
         clock_ = {};
-        animatedStep_ = run_.timeline().step();
+        animatedStep_ = timeline().step();
+    });
+    run_.shownTimeReset.subscribe([this] {
+        if (isOwnMove_) return;
+        cue_.reset();
+        leg_.reset();
+        explanation_.reset();
     });
     run_.moved.subscribe([this](Move move) { noticeMove(move); });
-    run_.shownTimeReset.subscribe([this] { noticeJump(); });
-}
-
-// A milestone that the user steps to looks as it does in playback. One that a lesson jumps to is
-// not dimmed, because its text may be about anything in the diagram.
-void Playback::noticeJump() {
-    isReleased_ = !std::exchange(isUserMove_, false);
-    lastJump_ = isReleased_ ? Jump::link : isScrubbing_ ? Jump::scrub : Jump::user;
-    hasJumped_ = true;
-    explanation_.reset();
-    causes_.reset();
-    lines_.forgetText();
-}
-
-void Playback::scrubTo(Step step) {
-    isScrubbing_ = true;
-    run_.goTo(step);
-    isScrubbing_ = false;
 }
 
 // A step forward is animated. Any other move shows the still picture.
 void Playback::noticeMove(Move move) {
     constexpr double rapidSeconds = 0.25;
-    const Step step = run_.timeline().step();
-    showsSent_ = false;
-    if (std::exchange(isAdvancing_, false) && step == animatedStep_) return;
+    const Step step = timeline().step();
+    if (isOwnMove_ && step == animatedStep_) return;
+    lastMove_ = move;
     const figures::MovingStep* previous = animation().find(animatedStep_);
     const bool isRapid = previous && previous->age < rapidSeconds;
-    const bool isForward = move == Move::step && step > animatedStep_;
+    const bool isForward = move == Move::step && step > animatedStep_ && !isOwnMove_;
     if (!isForward || step != animatedStep_ + 1) clock_.clear();
     animatedStep_ = step;
-    if (!isForward || !timeStep_) return;
-    animateStep(playing_ ? currentBeat().motion > 0 : !isRapid);
+    if (isForward) animateStep(!isRapid);
 }
 
 void Playback::animateStep(bool isSlow) {
-    const Timeline& timeline = run_.timeline();
-    animatedStep_ = timeline.step();
-    if (!timeStep_) return;
-    clock_.reach(timeline.step(), timeline.time(), timeline.events(),
-                 timeStep_(timeline.events(), timeline.world()), isSlow);
+    animatedStep_ = timeline().step();
+    if (!timeStep_ || reducesMotion()) return;
+    clock_.reach(animatedStep_, timeline().time(), timeline().events(),
+                 timeStep_(timeline().events(), timeline().world()), isSlow);
 }
 
 void Playback::setStepTimer(figures::StepTimer timeStep, bool followsClock) {
+    timeStep_ = timeStep;
     followsClock_ = followsClock;
-    if (std::exchange(timeStep_, timeStep) != timeStep) pacer_.reset();
 }
 
 void Playback::toggleFollowing(const drawing::ItemId& token) {
     clock_.follow(token == animation().followed ? drawing::ItemId() : token);
-    pacer_.reset();
     animationChanged.notify();
 }
 
-void Playback::tick(double seconds) {
-    if (playing_) return advance(seconds);
-    if (!clock_.isMoving()) return;
-    const Phase earlier = phase();
-    clock_.wait(pace_ == Pace::Kind::guided ? seconds * speed_ / topicSpeed_ : seconds);
-    if (clock_.isMoving())
-        return phase() == earlier ? animationChanged.notify() : spotlightChanged.notify();
-    clock_.clear();
-    spotlightChanged.notify();
+Pace Playback::pace() const {
+    return {speed.pace(), speed.isGuided() ? speed.topicSpeed() : speed.value(), timeStep_,
+            animation().followed};
 }
 
-Pace Playback::paceSetting() const {
-    return {.kind = pace_,
-            .speed = pace_ == Pace::Kind::guided ? topicSpeed_ : speed_,
-            .timeStep = timeStep_,
-            .followed = animation().followed,
-            .isProjected = isProjected_,
-            .story = run_.story()};
+figures::Instant Playback::instant() const {
+    const Cue* shown = leg_ ? &leg_->destination : cue();
+    const bool isThere = shown && shown->step == timeline().step();
+    return {.isBeforeSending = isThere && shown->isBeforeSending,
+            .isNarrated = !leg_,
+            .time = run_.shownTime(),
+            .firstDecision = isThere && shown->isFirstOfTwo ? shown->event->kind : nullptr};
 }
 
-Pacer& Playback::pacer() const {
-    if (!pacer_ || !pacer_->isFor(run_.timeline())) pacer_.emplace(run_.timeline(), paceSetting());
-    return *pacer_;
-}
+// --- The mode -----------------------------------------------------------------------------------
 
-const Beat& Playback::currentBeat() const {
-    LOCKSTEP_REQUIRE(run_.hasTimeline());
-    const Step step = run_.timeline().step();
-    const bool isPlanned = !beats_.empty() && step >= beats_.front().step && step < target_;
-    return isPlanned ? beats_[step - beats_.front().step] : pacer().at(step);
-}
-
-// Continues from the time on screen, which may be after the step.
-void Playback::showCurrentStep() {
-    const Beat& beat = currentBeat();
-    const Duration span = beat.until - beat.time;
-    if (span.count() > 0) {
-        traveled_ = std::clamp(
-            steadySeconds(run_.shownTime() - beat.time, 1) / steadySeconds(span, 1), 0.0, 1.0);
-    } else {
-        traveled_ = 0;
-    }
-    stopsForResult_ = false;
-    step_ = beat.step;
-    const double reading = isProjected_ ? projectedReadingSeconds : readingSeconds;
-    // The user knows what they did, so a slider does not stop the clock, and a crash only briefly.
-    const double ownHold = beat.beginsSituation ? beat.hold / beat.decisions : beat.hold;
-    held_ = beat.isSpotlit && !isReleased_ ? ownHold - reading : beat.hold;
-    // A scenario waits while its introduction is read.
-    if (pace_ == Pace::Kind::guided && !target_ && traveled_ == 0 && run_.story() &&
-        run_.story()->opensAt(beat.step))
-        held_ = beat.hold - secondsToIntroduce(*run_.story(), beat);
-    hasJumped_ = false;
-    lines_.show(beat, run_.timeline());
+void Playback::setMode(Mode mode) {
+    if (std::exchange(mode_, mode) != mode) changed.notify();
 }
 
 void Playback::play() {
-    if (playing_ || !run_.hasTimeline() || run_.holdsBack() || !run_.checkCanStep()) return;
-    const bool wasEmphasized = explanation_ || !isReleased_;
-    explanation_.reset();
-    isReleased_ = true;
-    beginPlaying();
-    if (wasEmphasized) spotlightChanged.notify();
-}
-
-void Playback::beginPlaying() {
-    showCurrentStep();
-    playing_ = true;
-    isUserMove_ = false;
-    changed.notify();
-}
-
-void Playback::suspend() {
-    const bool resumes = suspended_ || (playing_ && !target_);
-    pause();
-    suspended_ = resumes;
-}
-
-void Playback::resume() {
-    if (suspended_ && run_.canStep()) play();
-}
-
-void Playback::continueAfter(const std::function<void()>& work) {
-    const bool resumes = suspended_ || (playing_ && !target_);
-    work();
-    suspended_ = resumes && !playing_;
-    resume();
+    if (mode_ == Mode::playing) return resume();
+    if (!run_.hasTimeline() || run_.holdsBack()) return;
+    if (!leg_ && !nextCue()) return void(run_.checkCanStep());
+    const bool isUnderWay = mode_ == Mode::advancing;
+    isSuspended_ = false;
+    setMode(Mode::playing);
+    if (!isUnderWay) moveOn();
 }
 
 void Playback::pause() {
-    suspended_ = false;
-    if (!playing_) return;
-    playing_ = false;
-    isSkipping_ = false;
-    target_.reset();
-    beats_.clear();
-    changed.notify();
-    if (!animation().isFullSpeed || clock_.isMoving()) return;
-    clock_.clear();
-    animationChanged.notify();
+    const bool wasMoving = leg_.has_value();
+    // A steady cue is still true, but a stop on the way gets the sentence of its own step.
+    if (wasMoving && !cue_) lastMove_ = Move::jump;
+    leg_.reset();
+    route_.clear();
+    routeEnd_ = RouteEnd::none;
+    isSuspended_ = false;
+    setMode(Mode::paused);
+    if (wasMoving) cueChanged.notify();
 }
 
-void Playback::playBeats(std::vector<Beat> beats, Step target) {
-    beats_ = std::move(beats);
-    target_ = target;
-    isReleased_ = true;
-    beginPlaying();
-    spotlightChanged.notify();
+void Playback::suspend() {
+    if (mode_ != Mode::paused && !std::exchange(isSuspended_, true)) changed.notify();
 }
 
-void Playback::playTo(Step step, double seconds, Pace::Kind pace) {
+void Playback::resume() {
+    if (std::exchange(isSuspended_, false)) changed.notify();
+}
+
+void Playback::continueAfter(const std::function<void()>& work) {
+    const Mode before = isOnRoute() ? Mode::paused : mode_;
+    work();
+    if (before == Mode::playing) return play();
+    if (before != Mode::paused) setMode(Mode::resting);
+}
+
+// --- Legs ---------------------------------------------------------------------------------------
+
+void Playback::moveSilently(int branch, Step step, Time time) {
+    const bool wasOwn = std::exchange(isOwnMove_, true);
+    if (branch != timeline().branch() || step != timeline().step() || time < run_.shownTime())
+        run_.goTo(branch, step);
+    if (step > timeline().step())
+        run_.advance(Time::max(), static_cast<int>(step - timeline().step()));
+    run_.showTime(time);
+    isOwnMove_ = wasOwn;
+}
+
+void Playback::jumpTo(const Cue& cue) {
+    Cue destination = cue;  // it may be in the table, which moving can rebuild
     pause();
-    const Timeline& timeline = run_.timeline();
-    if (step <= timeline.step()) return;
-    const Pace setting{
-        .kind = pace, .speed = topicSpeed_, .timeStep = timeStep_, .isProjected = isProjected_};
-    std::vector<Beat> beats =
-        beatsBetween(timeline, {timeline.branch(), timeline.step(), run_.shownTime()},
-                     {timeline.branch(), step, timeline.timeAt(step)}, setting);
-    fitBeats(beats, setting, seconds);
     explanation_.reset();
-    playBeats(std::move(beats), step);
+    setMode(Mode::resting);
+    arrive(std::move(destination));
 }
 
-void Playback::skipToMilestone(bool isAnimated) {
-    constexpr double skipSeconds = 0.7;
-    // A second click goes on to the milestone after that.
-    if (isSkipping_) run_.goTo(*target_);
-    if (run_.holdsBack()) return pause();
-    const Step target = run_.recordNextMilestone();
-    const Step here = run_.timeline().step();
-    if (target == 0 && !run_.hasAsker()) {
-        // A run without milestones, such as a healthy balancer's, goes from decision to decision.
-        pause();
-        return run_.skipSteps(stepsToNextHeadline(run_.timeline()));
-    }
-    if (!isAnimated || target <= here + 1 || target - here > stepsAFrame)
-        return void(run_.nextMilestone());
-    playTo(target, skipSeconds);
-    isSkipping_ = target_.has_value();
+void Playback::startLeg(Cue destination) {
+    constexpr Step maxLegSteps = 20'000;
+    leg_.reset();
+    const bool isElsewhere =
+        destination.branch != timeline().branch() || destination.step < timeline().step();
+    if (isElsewhere || destination.options.startsOver || (reducesMotion() && speed.isGuided()))
+        return arrive(std::move(destination));
+    if (const Step step = destination.step - maxLegSteps;
+        destination.step > timeline().step() + maxLegSteps && step <= timeline().stepCount())
+        moveSilently(destination.branch, step, timeline().timeAt(step));
+    cue_.reset();
+    const auto plan = speed.isGuided() || mode_ != Mode::playing ? guidedBeats : evenBeats;
+    leg_ = {plan(timeline(), timeline().step(), run_.shownTime(), destination, pace()),
+            std::move(destination)};
+    cueChanged.notify();
+    changed.notify();
 }
 
+void Playback::startRoute(std::deque<Cue> stops) {
+    route_ = std::move(stops);
+    routeEnd_ = explanation_ ? RouteEnd::rest : RouteEnd::pause;
+    setMode(Mode::advancing);
+    moveOn();
+}
+
+void Playback::playTo(Step step, double seconds) {
+    pause();
+    if (step <= timeline().step()) return;
+    explanation_.reset();
+    startRoute({Cue{Cue::Source::step, timeline().branch(), step, timeline().timeAt(step)}});
+    if (leg_) fitTravel(leg_->beats, seconds);
+}
+
+// It pauses briefly wherever the sandbox would have a sentence.
 void Playback::playRecording(const lesson::Recording& recording) {
-    const Timeline& timeline = run_.timeline();
     const Step end = recording.end.step;
-    if (end <= timeline.step() || timeline.branch() != recording.end.branch) return;
-    const bool timePasses = timeline.timeAt(end) > timeline.time();
-    playTo(end, lesson::secondsToShow(end - recording.start, timePasses), pace_);
+    if (end <= timeline().step() || timeline().branch() != recording.end.branch) return;
+    pause();
+    explanation_.reset();
+    std::vector<Cue> stops = stopsBetween(run_.cues(), timeline().step(), end, false);
+    stops.push_back({Cue::Source::step, timeline().branch(), end, timeline().timeAt(end)});
+    stops.back().eventStep = end;
+    startRoute({stops.begin(), stops.end()});
 }
 
-void Playback::setPace(Pace::Kind pace) {
-    if (std::exchange(pace_, pace) == pace) return;
-    pacer_.reset();
-    changed.notify();
-    spotlightChanged.notify();
-}
-
-void Playback::togglePace() {
-    setPace(pace_ == Pace::Kind::guided ? Pace::Kind::steady : Pace::Kind::guided);
-}
-
-void Playback::setProjected(bool isProjected) {
-    isProjected_ = isProjected;
-    pacer_.reset();
-}
-
-void Playback::setTopicSpeed(double speed) {
-    if (std::exchange(topicSpeed_, speed) == speed) return;
-    speed_ = speed;
-    pacer_.reset();
-    changed.notify();
-}
-
-void Playback::copySettings(const Playback& other) {
-    setPace(other.pace_);
-    setTopicSpeed(other.topicSpeed_);
-    setSpeed(other.speed_);
-}
-
-void Playback::setSpeed(double speed) {
-    speed = std::clamp(speed, slowest, fastest);
-    if (speed == speed_) return;
-    speed_ = speed;
-    if (pace_ == Pace::Kind::steady) pacer_.reset();
-    changed.notify();
-}
-
-void Playback::faster() {
-    const auto next = std::upper_bound(usualSpeeds.begin(), usualSpeeds.end(), speed_ * 1.01);
-    setSpeed(next == usualSpeeds.end() ? fastest : *next);
-}
-
-void Playback::slower() {
-    auto next = std::lower_bound(usualSpeeds.begin(), usualSpeeds.end(), speed_ * 0.99);
-    setSpeed(next == usualSpeeds.begin() ? slowest : *std::prev(next));
-}
-
-std::vector<double> Playback::speedChoices() const {
-    if (pace_ == Pace::Kind::steady) return {usualSpeeds.begin(), usualSpeeds.end()};
-    std::vector<double> speeds;
-    for (const double factor : {0.25, 0.5, 1.0, 2.0, 4.0, 10.0}) {
-        const double speed = factor * topicSpeed_;
-        if (speed >= slowest && speed <= fastest) speeds.push_back(speed);
+void Playback::moveOn() {
+    constexpr double steadyLegSeconds = 2;
+    std::optional<Cue> destination;
+    if (isOnRoute()) {
+        destination = std::move(route_.front());
+        route_.pop_front();
+    } else {
+        explanation_.reset();
+        const bool isEven = mode_ == Mode::playing && !speed.isGuided() && run_.canStep();
+        destination = isEven ? cueAfterSeconds(steadyLegSeconds) : nextCue();
     }
-    return speeds;
+    if (!destination) return setMode(Mode::resting);
+    // A scenario that waits for its action keeps running. The wait is over now.
+    if (cue_ && !cue_->options.offer.empty() && !cue_->options.condition.empty()) {
+        const std::span<const Step> actions = timeline().manualStepsOn(timeline().branch());
+        if (const auto action = std::ranges::upper_bound(actions, timeline().step());
+            action != actions.end() && *action <= destination->step)
+            moveSilently(timeline().branch(), *action - 1, timeline().timeAt(*action));
+    }
+    startLeg(std::move(*destination));
 }
 
-std::string Playback::speedLabel(double speed) const {
-    return speedText(pace_ == Pace::Kind::guided ? speed / topicSpeed_ : speed);
+void Playback::arrive(Cue cue) {
+    leg_.reset();
+    cue_ = std::move(cue);
+    moveSilently(cue_->branch, cue_->step, cue_->time);
+    if (!cue_) return;  // an observer has moved the run
+    // A question may have held the run back, and a stop on a route has no words until it is
+    // reached.
+    if (cue_->sentence.empty() || timeline().step() != cue_->step) {
+        lastMove_ = explanation_ ? Move::step : Move::jump;
+        cue_ = cueHere();
+    }
+    rested_ = 0;
+    if (route_.empty()) {
+        const RouteEnd end = std::exchange(routeEnd_, RouteEnd::none);
+        // The scenario's last sentence stays.
+        const bool isEnding = cue_->source == Cue::Source::note && !cue_->options.isAutomatic &&
+                              cue_->noteIndex + 1 == run_.cues().notes().size();
+        if (mode_ == Mode::advancing || end != RouteEnd::none || isEnding)
+            mode_ = end == RouteEnd::pause ? Mode::paused : std::min(mode_, Mode::resting);
+    }
+    keepRunning();
+    cueChanged.notify();
+    changed.notify();
 }
 
-std::string Playback::speedHint() const {
-    if (pace_ == Pace::Kind::guided) return "Speed scales both the messages and the pauses.";
-    return speedMeaning(speed_) + ". Long idle periods play faster.";
+// A cue about a steady state goes on for as long as it is true, up to the next cue. One that waits
+// for an action repeats its stretch.
+void Playback::keepRunning() {
+    constexpr Step maxSteps = 64;
+    if (mode_ == Mode::paused || isOnRoute() || reducesMotion() || isSilent() || run_.hasAsker())
+        return;
+    const SituationPointer situation = cue_->situation;
+    const bool isSteady = situation && situation->lasts() && !situation->showsFacts();
+    if (!isSteady && cue_->options.condition.empty()) return;
+    if (!isSteady && !timeline().atTip() && run_.shownTime() > cue_->time &&
+        run_.shownTime() == timeline().timeAt(timeline().step() + 1) &&
+        !cue_->options.offer.empty())
+        moveSilently(cue_->branch, cue_->step, cue_->time);
+    const Step here = timeline().step();
+    const std::span<const Step> actions = timeline().manualStepsOn(timeline().branch());
+    const auto action = std::ranges::upper_bound(actions, here);
+    Step last = action == actions.end() ? here + maxSteps : std::min(here + maxSteps, *action - 1);
+    for (const Cue& later : run_.cues().between(here + 1, last + 1))
+        last = std::min(last, std::min(later.step, later.eventStep) - 1);
+    // Next still has something to show.
+    for (Step step = here + 1; isSteady && step <= last; ++step)
+        if (run_.cues().situationAt(step) != situation) last = step - 1;
+    Cue end{Cue::Source::step, timeline().branch(), std::max(last, here), run_.shownTime()};
+    if (action != actions.end() && last + 1 == *action) end.time = timeline().timeAt(*action);
+    std::vector<Beat> beats = evenBeats(timeline(), here, run_.shownTime(), end, pace());
+    end.step = beats.back().step;
+    end.time = beats.back().until;
+    if (end.step > here || end.time > run_.shownTime()) leg_ = {std::move(beats), std::move(end)};
+}
+
+// --- Time ---------------------------------------------------------------------------------------
+
+bool Playback::isAnimating() const {
+    return clock_.isMoving() || (!isSuspended_ && (leg_ || mode_ >= Mode::advancing));
+}
+
+void Playback::tick(double seconds) {
+    constexpr double silentRestSeconds = 0.4;
+    if (!run_.hasTimeline()) return;
+    if (speed.isGuided() && routeEnd_ != RouteEnd::pause)
+        seconds *= speed.value() / speed.topicSpeed();
+    if (leg_ && !isSuspended_) {
+        travel(seconds);
+    } else if (clock_.isMoving()) {
+        const bool hadCue = cue() != nullptr;
+        clock_.wait(seconds);
+        if (!clock_.isMoving()) clock_.clear();
+        clock_.isMoving() && hadCue == (cue() != nullptr) ? animationChanged.notify()
+                                                          : cueChanged.notify();
+    }
+    if (!isPlaying() || !cue()) return;
+    rested_ += seconds;
+    const bool isTold = !isSilent() && routeEnd_ != RouteEnd::pause;
+    if (rested_ >= (isTold ? cue()->readingSeconds() : silentRestSeconds)) moveOn();
 }
 
 // Moves through the current beat. Returns true if it is over.
 bool Playback::spend(double& seconds) {
-    const Beat beat = currentBeat();
-    if (std::exchange(step_, beat.step) != beat.step) {
-        held_ = traveled_ = 0;
-        stopsForResult_ = !target_ && isAtEnding();
-        isReleased_ = false;
-        sinceRedraw_ = 0;
-        animateStep(beat.motion > 0);
-        const bool isShownNow = beat.motion > 0 || reducesMotion();
-        lines_.reach(beat, run_.timeline(), isShownNow ? 0 : clock_.secondsUntilShown());
+    Leg& leg = *leg_;
+    if (leg.beats[leg.index].step != timeline().step()) {
+        leg.traveled = sinceRedraw_ = 0;
+        animateStep(leg.beats[++leg.index].motion > 0);
     }
     const auto take = [&](double wanted) {
         const double taken = std::clamp(wanted, 0.0, seconds);
         seconds -= taken;
-        lines_.wait(taken);
         clock_.wait(taken);
         return taken;
     };
-    if (const double motionLeft = clock_.slowSecondsLeft(); take(motionLeft) < motionLeft)
-        return false;
-    const double holdLeft = beat.hold - held_;
-    const double waited = take(holdLeft);
-    held_ += waited;
-    if (waited < holdLeft) return false;
-    held_ = beat.hold;
-    isReleased_ = true;
-    if (stopsForResult_) {
-        take(seconds);  // tokens that are still on their way must not freeze for this frame
-        return false;
-    }
-    const double travelLeft = beat.travel * (1 - traveled_);
-    const double moved = take(travelLeft);
-    traveled_ = moved < travelLeft ? traveled_ + moved / beat.travel : 1;
-    return moved >= travelLeft;
+    if (const double left = clock_.slowSecondsLeft(); take(left) < left) return false;
+    const double left = leg.beats[leg.index].travel - leg.traveled;
+    const double taken = take(left);
+    leg.traveled += taken;
+    return taken >= left;
 }
 
-void Playback::advance(double seconds) {
-    if (!run_.hasTimeline()) return;
-    if (hasJumped_ || step_ != run_.timeline().step()) showCurrentStep();
-    if (pace_ == Pace::Kind::guided && (!target_ || explanation_)) seconds *= speed_ / topicSpeed_;
-    const Step from = step_;
-    const Phase earlier = phase();
-    sinceRedraw_ += seconds;
-    bool isIdle = false;
-    bool arrives = false;
+void Playback::travel(double seconds) {
+    constexpr Step stepsPerFrame = 400;
+    constexpr double clockRedrawSeconds = 0.05;
+    const Step from = timeline().step();
     const bool wasMoving = clock_.isMoving();
-    isAdvancing_ = true;
+    const std::uint32_t violated = timeline().brokenSoFar();
+    const bool isFree = !isOnRoute() && leg_->destination.source != Cue::Source::note;
+    bool isOver = false;
+    bool isViolated = false;
+    sinceRedraw_ += seconds;
+    isOwnMove_ = true;
     run_.advanceWhile(
-        [&](std::optional<Time> next) {
-            const bool isOver = spend(seconds);
-            isIdle = isOver && !next;
-            arrives = isOver && step_ + 1 == target_;
-            return isOver && !arrives && step_ - from < stepsAFrame;
+        [&](std::optional<Time>) {
+            isViolated = isFree && timeline().step() > from &&
+                         !timeline().currentBreaks().empty() &&
+                         timeline().brokenSoFar() != violated;
+            const bool isDue = spend(seconds) && !isViolated;
+            isOver = isDue && leg_->index + 1 == leg_->beats.size();
+            return isDue && !isOver && timeline().step() - from < stepsPerFrame;
         },
-        !target_);
-    isAdvancing_ = false;
-    // An observer of the steps may have moved or replaced the run.
-    if (hasJumped_) return;
-    if (arrives) return arrive();
-    const Beat beat = currentBeat();
-    const double span = static_cast<double>((beat.until - beat.time).count());
-    const Time wasShown = run_.shownTime();
-    run_.showTime(beat.time + Duration(std::llround(span * traveled_)));
-    const bool isClockDue =
-        followsClock_ && run_.shownTime() != wasShown && sinceRedraw_ >= clockRedrawSeconds;
-    if (step_ == from && phase() != earlier) {
-        spotlightChanged.notify();
-    } else if (step_ == from && (wasMoving || isClockDue)) {
-        sinceRedraw_ = 0;
-        animationChanged.notify();
+        !isOnRoute());
+    isOwnMove_ = false;
+    if (!leg_) return;  // an observer has paused the run
+    if (isViolated) return arrive(cueOfStep(timeline(), run_.cues().content()));
+    const Beat& beat = leg_->beats[leg_->index];
+    const double share = beat.travel > 0 ? std::min(1.0, leg_->traveled / beat.travel) : 0;
+    const auto span = static_cast<double>((beat.until - beat.time).count());
+    run_.showTime(isOver ? beat.until : beat.time + Duration(std::llround(span * share)));
+
+    // A steady cue's condition can fail sooner than the table knows.
+    if (cue_ && cue_->situation && timeline().step() != from &&
+        !cue_->situation->holds(timeline().world())) {
+        mode_ = std::max(mode_, Mode::advancing);
+        return moveOn();
     }
-    if (stopsForResult_ && isReleased_) {
-        suspend();
-        return spotlightChanged.notify();
+    const bool isEven = !cue_ && mode_ == Mode::playing && !speed.isGuided() && run_.canStep();
+    if (isOver && !isEven) clock_.wait(seconds);
+    if (isOver && isEven) {
+        moveOn();
+    } else if (isOver && cue_) {
+        leg_.reset();
+        keepRunning();
+    } else if (isOver && !clock_.isMoving()) {
+        clock_.clear();
+        return arrive(std::move(leg_->destination));
     }
-    if (!isIdle) return;
-    suspend();
-    run_.tell("The simulation is idle.");
-}
-
-// The last step is taken after playback has stopped, so that its observers can start the next.
-void Playback::arrive() {
-    const Step last = step_;
-    if (isSkipping_) return void(run_.step());  // which highlights the milestone
-    run_.showTime(currentBeat().until);
-    pause();
-    run_.advanceWhile([&](std::optional<Time>) { return run_.timeline().step() == last; }, false);
-}
-
-std::string speedText(double speed) {
-    if (speed >= 0.995) return text::decimal(speed, 1);
-    const double part = 1 / speed;
-    const double rounded = part >= 100 ? std::round(part / 10) * 10 : std::round(part);
-    return "1/" + text::decimal(rounded, 0);
-}
-
-std::string speedMeaning(double speed) {
-    const auto microseconds = static_cast<std::int64_t>(std::llround(speed * 1e6));
-    // Two digits are enough to tell speeds apart.
-    std::int64_t unit = 1;
-    while (microseconds / unit >= 100)
-        unit *= 10;
-    const Duration rounded((microseconds + unit / 2) / unit * unit);
-    return text::message("1 s of playback = {duration}", {{"duration", toText(rounded)}});
+    const bool isClockDue = followsClock_ && sinceRedraw_ >= clockRedrawSeconds;
+    if (timeline().step() != from || (!wasMoving && !isClockDue)) return;
+    sinceRedraw_ = 0;
+    animationChanged.notify();
 }
 
 }  // namespace lockstep::session

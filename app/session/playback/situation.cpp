@@ -8,30 +8,15 @@
 #include "base/text.h"
 #include "kernel/setting_facts.h"
 #include "kernel/words.h"
-#include "session/playback/milestone_text.h"
-#include "session/playback/sentence_truth.h"
 
 namespace lockstep::session {
 namespace {
 
-// A rounded number, or a list of labels.
-std::string factInSentence(const std::string& value, bool isPercent, const Setup& setup) {
-    constexpr double leastWithoutDecimals = 10;
-    const std::optional<double> number = parseDouble(value);
-    if (number && isPercent) return text::decimal(100 * *number, 0) + '%';
-    if (number && value.find('.') != std::string::npos)
-        return text::decimal(*number, std::abs(*number) < leastWithoutDecimals ? 1 : 0);
-    std::vector<std::string> labels;
-    std::optional<Fault> ignored;
-    for (const Word& word : splitWords(value, ignored))
-        labels.push_back(setup.label(word.text));
-    return text::list(labels);
-}
-
 // Empty if a field or a fact is missing.
 std::string fillWithFacts(std::string_view pattern, const Situation& situation,
                           const AnyWorld& world) {
-    const EventFields fields = labeledFields(situation.event, world.setup());
+    EventFields fields = labeledFields(situation.event, world.setup());
+    fields.insert(fields.begin(), situation.measured.begin(), situation.measured.end());
     std::string result;
     while (true) {
         const std::size_t open = pattern.find('<');
@@ -44,23 +29,27 @@ std::string fillWithFacts(std::string_view pattern, const Situation& situation,
         std::string_view fact = pattern.substr(open + 1, close - open - 1);
         const bool isPercent = fact.ends_with('%');
         if (isPercent) fact.remove_suffix(1);
-        const std::optional<std::string> value =
-            situation.valueOf(fact, situation.beginning ? *situation.beginning : world);
+        const std::optional<std::string> value = situation.valueOf(fact, world);
         if (!value) return {};
         result += factInSentence(*value, isPercent, world.setup());
         pattern.remove_prefix(close + 1);
     }
 }
 
-std::string firstWithFacts(const std::vector<lesson::Reference>& templates,
-                           const Situation& situation, const AnyWorld& world) {
-    for (const lesson::Reference& pattern : templates)
-        if (std::string text = fillWithFacts(pattern.name, situation, world); !text.empty())
-            return text;
-    return {};
-}
-
 }  // namespace
+
+std::string factInSentence(const std::string& value, bool isPercent, const Setup& setup) {
+    constexpr double leastWithoutDecimals = 10;
+    const std::optional<double> number = parseDouble(value);
+    if (number && isPercent) return text::decimal(100 * *number, 0) + '%';
+    if (number && value.find('.') != std::string::npos)
+        return text::decimal(*number, std::abs(*number) < leastWithoutDecimals ? 1 : 0);
+    std::vector<std::string> labels;
+    std::optional<Fault> ignored;
+    for (const Word& word : splitWords(value, ignored))
+        labels.push_back(setup.label(word.text));
+    return text::list(labels);
+}
 
 void Situation::visitFacts(const AnyWorld& world, const Glob& glob, const FactSink& sink) const {
     if (glob.exactPart(0) == "event") {
@@ -77,9 +66,12 @@ void Situation::visitFacts(const AnyWorld& world, const Glob& glob, const FactSi
     world.visitFacts(glob, sink);
 }
 
-bool Situation::satisfies(const script::Expression& expression, const AnyWorld& world) const {
-    return expression.holds(
-        [&](const Glob& glob, const FactSink& sink) { visitFacts(world, glob, sink); });
+bool Situation::meets(const lesson::Reference& condition, const AnyWorld& world) const {
+    if (condition.name.empty()) return true;
+    const Condition filled = fillCondition(condition.name, event, world.setup());
+    return filled && filled->holds([&](const Glob& glob, const FactSink& sink) {
+        visitFacts(world, glob, sink);
+    });
 }
 
 std::optional<std::string> Situation::valueOf(std::string_view pattern,
@@ -95,20 +87,15 @@ bool Situation::showsFacts() const {
     const auto hasFact = [](const lesson::Reference& pattern) {
         return pattern.name.find('<') != std::string::npos;
     };
-    return std::any_of(spec->headlines.begin(), spec->headlines.end(), hasFact) ||
-           std::any_of(spec->reasons.begin(), spec->reasons.end(), hasFact);
+    return std::any_of(spec->headlines.begin(), spec->headlines.end(), hasFact);
 }
 
-std::string Situation::label(const Setup& setup) const {
-    return fillFirstTemplate(spec->labels, labeledFields(event, setup), maxMilestoneLabel);
-}
-
-std::string Situation::headline(const AnyWorld& world) const {
-    return firstWithFacts(spec->headlines, *this, world);
-}
-
-std::string Situation::reason(const AnyWorld& world) const {
-    return firstWithFacts(spec->reasons, *this, world);
+std::string Situation::fill(const std::vector<lesson::Reference>& templates,
+                            const AnyWorld& world) const {
+    for (const lesson::Reference& pattern : templates)
+        if (std::string text = fillWithFacts(pattern.name, *this, world); !text.empty())
+            return text;
+    return {};
 }
 
 drawing::Ink Situation::ink() const {

@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <utility>
 
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/short_text.h"
+#include "session/playback/cue_table.h"
 #include "session/playback/milestone_text.h"
-#include "session/playback/story.h"
 #include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {
@@ -27,29 +28,9 @@ std::int64_t roundSpanAbove(std::int64_t length) {
     }
 }
 
-// Outcomes and disruptions matter more than the attempts that lead to them.
-int rankOfGlyph(Glyph glyph) {
-    switch (glyph) {
-        case Glyph::star:
-        case Glyph::cross:
-        case Glyph::cut: return 1;
-        case Glyph::clock:
-        case Glyph::pencil:
-        case Glyph::none: return 4;
-        default: return 2;
-    }
-}
-
 std::string stepAndTime(Step step, Time time) {
     return text::message("Step {step} · {time}",
                          {{"step", step}, {"time", time == Time() ? "0 ms" : toShortText(time)}});
-}
-
-// Keeps the list in order, with one milestone for each step.
-void setMilestone(std::vector<TimelineMilestone>& all, const TimelineMilestone& milestone) {
-    std::erase_if(all, [&](const auto& other) { return other.step == milestone.step; });
-    const auto isLater = [&](const auto& other) { return other.step > milestone.step; };
-    all.insert(std::find_if(all.begin(), all.end(), isLater), milestone);
 }
 
 }  // namespace
@@ -96,32 +77,17 @@ void TimelineModel::traceUntil(Step first, std::int64_t offset) {
         endsIdle_ = !trace_->extend();
 }
 
-// A scenario fills one page. Its scale is in steps if its key moments are too close in time.
+// A scenario fills one page, in steps if no time passes in it.
 bool TimelineModel::fitScenario() {
-    constexpr double legibleGap = 0.06;  // of the page
-    const auto outline = simulation_.sandbox.outline();
-    if (!outline || outline->moments.empty() || timeline().step() > outline->ending.step)
-        return false;
-    const auto offset = [this](const ScenarioOutline::Point& at) {
-        return offsetOf(at.step, at.time);
-    };
-    const auto smallestGap = [&](bool isInSteps) {
-        isInSteps_ = isInSteps;
-        const std::int64_t length = offset(outline->ending) - offset(outline->opening);
-        std::int64_t gap = length;
-        for (std::size_t i = 1; i < outline->moments.size(); ++i)
-            gap = std::min(gap, offset(outline->moments[i]) - offset(outline->moments[i - 1]));
-        // A long wait before the first moment would crowd them all to one side.
-        if (2 * (offset(outline->moments.front()) - offset(outline->opening)) > length) gap = 0;
-        return static_cast<double>(gap) / static_cast<double>(length + 1);
-    };
-    const double inTime = smallestGap(false);
-    isInSteps_ = inTime < legibleGap && smallestGap(true) > inTime;
+    const PlacedNotes& notes = simulation_.run.cues().notes();
+    if (notes.size() < 2 || timeline().step() > notes.back().step) return false;
+    isInSteps_ = notes.front().note.time == notes.back().note.time;
+    const auto offset = [this](const PlacedNote& at) { return offsetOf(at.step, at.note.time); };
     for (std::int64_t power = 1;; power *= 10) {
         for (const int quarter : {1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 15, 20, 25}) {
-            origin_ = pageStart_ = offset(outline->opening) / power * power;
+            origin_ = pageStart_ = offset(notes.front()) / power * power;
             span_ = pageQuarters * quarter * power;
-            if (origin_ + span_ > offset(outline->ending)) return true;
+            if (origin_ + span_ > offset(notes.back())) return true;
         }
     }
 }
@@ -132,7 +98,6 @@ void TimelineModel::chooseScale() {
     scaledFor_ = simulation_.run.sharedTimeline();
     mayLookAhead_ = mayLookAhead(simulation_.sandbox.content(), timeline());
     trace_.reset();
-    labels_.clear();
     isInSteps_ = false;
     pageStart_ = origin_ = 0;
     if (!showsWholeRun_ && fitScenario()) return;
@@ -142,7 +107,7 @@ void TimelineModel::chooseScale() {
     Step steps = isResumed ? 0 : timeline().stepCount();
     const std::int64_t recorded = timeOf(steps).count();
     const double usual =
-        std::min(simulation_.playback.topicSpeed() * screenSeconds, longestSeconds);
+        std::min(simulation_.playback.speed.topicSpeed() * screenSeconds, longestSeconds);
     std::int64_t length = std::max<std::int64_t>(recorded, std::llround(usual * 1e6));
     traceUntil(0, length);
     isInSteps_ = recorded == 0 && steps > minStepsPerPage;
@@ -163,10 +128,8 @@ void TimelineModel::turnPage() {
     const std::int64_t intoPage = ((now - origin_) % span_ + span_) % span_;
     const std::int64_t start = std::max<std::int64_t>(0, now - intoPage);
     if (start != pageStart_ || branch_ != timeline().branch() ||
-        revision_ != timeline().revision() || (trace_ && !trace_->matchesTimeline())) {
+        revision_ != timeline().revision() || (trace_ && !trace_->matchesTimeline()))
         trace_.reset();
-        labels_.clear();
-    }
     pageStart_ = start;
     branch_ = timeline().branch();
     revision_ = timeline().revision();
@@ -177,33 +140,51 @@ void TimelineModel::setShowsWholeRun(bool showsWholeRun) {
     if (std::exchange(showsWholeRun_, showsWholeRun) != showsWholeRun) scaledFor_.reset();
 }
 
-void TimelineModel::placeMilestones(std::vector<TimelineMilestone> all, const LabelWidth& measure) {
-    const auto place = [&] {
-        view_.milestones = placeDiamonds(all, width_);
-        for (TimelineMilestone& milestone : view_.milestones) {
-            milestone.label = milestone.isViolation ? violationLabel : labelOf(milestone.step);
-            milestone.labelWidth = measure(milestone.label);
+// A diamond for each cue. Those that are still ahead have no label, which would give them away.
+void TimelineModel::placeMilestones(Step first, Step end, const LabelWidth& measure) {
+    end = std::min(end, timeline().stepCount() + 1);
+    if (first >= end) return;
+    std::vector<TimelineMilestone> all;
+    std::map<Step, std::string> labels;
+    // On a long page, only the steps near the handle are read.
+    const Step here = timeline().step();
+    const Step from = std::max(first, here - std::min<Step>(here, maxTracedSteps));
+    const Step last = std::min<Step>(end - 1, here + maxTracedSteps);
+    const std::span<const Cue> table =
+        simulation_.run.cues().between(from, last + cueSettlingSteps);
+    for (const Cue& cue : std::vector(table.begin(), table.end())) {
+        const Step step = cue.source == Cue::Source::answer ? cue.step : cue.eventStep;
+        if (step < first || step >= end) continue;
+        const bool isViolation = cue.source == Cue::Source::violation;
+        if (all.empty() || all.back().step < step) all.push_back({step, placeOf(step), {}});
+        if (all.back().isViolation) continue;
+        all.back().isViolation = isViolation;
+        all.back().ink = cue.ink == drawing::Ink::text ? drawing::Ink::accent : cue.ink;
+        all.back().rank = isViolation || step == here        ? 0
+                          : cue.source == Cue::Source::event ? 2
+                                                             : 1;
+        if (step > here && !showsWholeRun_) continue;
+        if (!cue.label.empty()) {
+            labels[step] = cue.label;
+        } else if (const Event* event = milestoneEvent(eventsOf(step));
+                   event && !labels.contains(step)) {
+            labels[step] =
+                milestoneText(*event, timeline().setup(), simulation_.sandbox.content()).label;
         }
-        placeLabels(view_.milestones, width_);
-    };
-    place();
-    // A neighbor's label would read as the label of the milestone that the headline tells.
-    const Step told = simulation_.playback.headlineStep();
-    const auto isTold = [told](const TimelineMilestone& one) { return one.step == told; };
-    const auto shown = std::find_if(view_.milestones.begin(), view_.milestones.end(), isTold);
-    if (std::none_of(all.begin(), all.end(), isTold) ||
-        (shown != view_.milestones.end() && !shown->label.empty()))
-        return;
-    for (TimelineMilestone& milestone : all)
-        milestone.rank = isTold(milestone) ? 0 : std::max(1, milestone.rank);
-    place();
+    }
+    view_.milestones = placeDiamonds(all, width_);
+    for (TimelineMilestone& milestone : view_.milestones) {
+        milestone.label = labels[milestone.step];
+        milestone.labelWidth = measure(milestone.label);
+    }
+    placeLabels(view_.milestones, width_);
 }
 
 const TimelineView& TimelineModel::update(double width, const LabelWidth& measure) {
     width_ = std::max(1.0, width);
     // A scenario's own scale would be too fine for what follows it.
-    const auto outline = simulation_.sandbox.outline();
-    const bool leavesScenario = outline && !outline->moments.empty() && pageStart_ == origin_ &&
+    const bool leavesScenario = simulation_.run.cues().notes().size() > 1 &&
+                                pageStart_ == origin_ &&
                                 offsetOf(timeline().step(), timeline().time()) >= origin_ + span_;
     if (!isLaidOut() || leavesScenario) chooseScale();
     if (showsWholeRun_) {
@@ -218,7 +199,7 @@ const TimelineView& TimelineModel::update(double width, const LabelWidth& measur
     if (end <= timeline().stepCount()) view_.nextPage = end;
     if (hidesFuture()) end = std::min(end, timeline().step() + 1);
 
-    if (!hidesEvents()) placeMilestones(candidates(first, end), measure);
+    if (!hidesEvents()) placeMilestones(first, end, measure);
     for (const Step step : flawedSteps(timeline()))
         if (step >= first && step < end) view_.flaws.push_back(placeOf(step));
     addTicks();
@@ -226,77 +207,9 @@ const TimelineView& TimelineModel::update(double width, const LabelWidth& measur
     return view_;
 }
 
-std::vector<TimelineMilestone> TimelineModel::candidates(Step first, Step end) const {
-    std::vector<TimelineMilestone> found;
-    std::map<const EventKind*, int> repeats;
-    const std::shared_ptr<Story>& story = simulation_.run.story();
-    const auto add = [&](Step step, const Event& event, int rank) {
-        if (step < first || step >= end || (!found.empty() && found.back().step >= step)) return;
-        found.push_back({step, placeOf(step), inkOf(Narration{{}, {}, &event}),
-                         std::min(rank + 2 * repeats[event.kind]++, minorMilestoneRank)});
-    };
-    for (Step step = first; trace_ && step <= trace_->last(); ++step) {
-        if (step < trace_->first()) continue;
-        const TracedStep& traced = trace_->at(step);
-        const Event* event = milestoneEvent(traced.events);
-        if (!event) continue;
-        const bool isAction = !traced.isByClock && traced.action.verb != Verb::deliver;
-        const bool isRoutine = story && story->isRoutine(*event->kind);
-        if (isAction || (event->kind->weight == Weight::milestone && !isRoutine))
-            add(step, *event, rankOfGlyph(event->kind->glyph) - (isAction ? 1 : 0));
-    }
-    // A page can have more steps than the trace covers.
-    for (const Mark& mark : story ? story->marks() : timeline().marks())
-        add(mark.step, Event{mark.kind, "", {}, mark.where}, rankOfGlyph(mark.kind->glyph));
-
-    if (story && !showsWholeRun_ && first < end) addStory(found, first, end);
-
-    const std::optional<Break> violation = firstViolation(timeline());
-    if (!violation || violation->step < first || violation->step >= end) return found;
-    if (story && story->keyMomentAt(violation->step)) return found;
-    const Step step = violation->step;
-    for (TimelineMilestone& other : found)
-        other.rank = std::max(other.rank, 1);
-    setMilestone(found, {step, placeOf(step), drawing::Ink::no, 0, true});
-    return found;
-}
-
-// A scenario that the user only watches shows nothing but its key moments.
-void TimelineModel::addStory(std::vector<TimelineMilestone>& found, Step first, Step end) const {
-    Story& story = *simulation_.run.story();
-    const std::optional<ScenarioOutline>& outline = story.outline();
-    if (outline && !outline->moments.empty() && pageStart_ == origin_ &&
-        timeline().step() <= outline->ending.step) {
-        found.clear();
-        for (const ScenarioOutline::Point& moment : outline->moments)
-            if (moment.step < end)
-                found.push_back({moment.step, placeOf(moment.step, moment.time), moment.ink});
-        return;
-    }
-    const Step last = std::min<Step>(end - 1, timeline().step() + maxTracedSteps);
-    for (const Step step : story.milestonesIn(first, last)) {
-        const SituationPointer situation = story.beginningAt(step);
-        if (situation) setMilestone(found, {step, placeOf(step), situation->ink()});
-    }
-}
-
 const Events& TimelineModel::eventsOf(Step step) const {
     if (trace_ && step >= trace_->first() && step <= trace_->last()) return trace_->at(step).events;
     return timeline().eventsAt(std::min(step, timeline().stepCount()));
-}
-
-std::string TimelineModel::labelOf(Step step) {
-    if (const std::shared_ptr<Story>& story = simulation_.run.story()) {
-        if (const auto* moment = story->keyMomentAt(step)) return moment->label;
-        if (const SituationPointer situation = story->knownToBeginAt(step);
-            situation && !situation->isRepeated)
-            return situation->label(timeline().setup());
-    }
-    const auto [entry, isNew] = labels_.try_emplace(step);
-    if (const Event* event = isNew ? milestoneEvent(eventsOf(step)) : nullptr)
-        entry->second =
-            milestoneText(*event, timeline().setup(), simulation_.sandbox.content()).label;
-    return entry->second;
 }
 
 void TimelineModel::addTicks() {
@@ -374,7 +287,7 @@ std::string TimelineModel::position() const {
 
 std::string TimelineModel::describe(Step step) const {
     std::string lines = stepAndTime(step, timeOf(step));
-    if (hidesEvents() || (hidesFuture() && step > timeline().step())) return lines;
+    if (hidesEvents() || (!showsWholeRun_ && step > timeline().step())) return lines;
     if (const Event* event = milestoneEvent(eventsOf(step)))
         lines += '\n' + told(*event, timeline().setup(), Citations::omit).what;
     return lines;
@@ -388,7 +301,7 @@ void TimelineModel::goTo(Step step) {
         run.goToTip();
         run.advance(Time::max(), static_cast<int>(step - timeline().step()));
     }
-    simulation_.playback.scrubTo(step);
+    run.goTo(step);
 }
 
 }  // namespace lockstep::session

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The timeline below a run. Its scale is chosen once per run, and past its end it turns the page.
-// Upcoming milestones are found on a copy of the world.
+// Upcoming steps are found on a copy of the world.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -79,11 +78,8 @@ private:
     void traceUntil(Step first, std::int64_t offset);
     void chooseScale();
     bool fitScenario();
-    void addStory(std::vector<TimelineMilestone>& found, Step first, Step end) const;
     void turnPage();
-    std::string labelOf(Step step);
-    std::vector<TimelineMilestone> candidates(Step first, Step end) const;
-    void placeMilestones(std::vector<TimelineMilestone> all, const LabelWidth& measure);
+    void placeMilestones(Step first, Step end, const LabelWidth& measure);
     void addTicks();
     void addLanes();
 
@@ -101,7 +97,6 @@ private:
     bool endsIdle_ = false;
     int branch_ = 0;
     std::size_t revision_ = 0;
-    std::map<Step, std::string> labels_;
     TimelineView view_;
 };
 

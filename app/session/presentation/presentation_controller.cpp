@@ -48,17 +48,14 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
       setUp_(simulation.setUp),
       presentation_(std::move(presentation)),
       animates_(std::move(animates)),
-      headline_(simulation),
       votesByQuestion_(presentation_.start.votes) {
     run_.moved.subscribe(lifetime_, [this](Move) { noticeMove(); });
-    run_.acted.subscribe(lifetime_, [this] { headline_.expectAction(); });
-    playback_.spotlightChanged.subscribe(lifetime_, [this] {
+    playback_.cueChanged.subscribe(lifetime_, [this] {
         if (isLive()) noticeMove();
     });
     playback_.changed.subscribe(lifetime_, [this] {
         if (!view_.isMoving && isLive()) viewChanged.notify();
     });
-    playback_.setProjected(true);
     flow_.presentDuring(lifetime_);
     setUp_.changed.subscribe(lifetime_, [this] {
         if (setUp_.isOpen()) view_.isMoving = false;
@@ -72,7 +69,6 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
         const bool isOnScreen = run_.sharedTimeline() == presentation_.stops.front().run;
         isOnScreen ? findNote() : goTo(static_cast<int>(presentation_.start.stop));
     }
-    if (isLive()) headline_.follow(false);
 }
 
 const Stop* PresentationController::stopAt(int number) const {
@@ -190,7 +186,7 @@ void PresentationController::stepBack() {
 }
 
 void PresentationController::nextMilestone() {
-    if (!wake()) view_.isMoving ? arrive() : playback_.skipToMilestone(animates_());
+    if (!wake()) view_.isMoving ? arrive() : playback_.next();
 }
 
 void PresentationController::togglePlay() {
@@ -242,13 +238,12 @@ void PresentationController::enter(int number, bool inMotion) {
 }
 
 bool PresentationController::isAnimating() const {
-    return isLive() ? playback_.isPlaying() || headline_.isChanging() : view_.isMoving;
+    return isLive() ? playback_.isPlaying() : view_.isMoving;
 }
 
 // Playback brings the run to the stop's last step. The idle time after that step is shown here.
 void PresentationController::tick(double seconds) {
     constexpr double idleAnimationSeconds = 1.4;
-    if (isLive() && headline_.tick(seconds)) viewChanged.notify();
     if (!view_.isMoving || run_.timeline().step() < stop()->at.step) return;
     if (playback_.isAnimating()) return;  // the text must not give away the last step's result
     const Time idle = stop()->at.time - run_.timeline().time();
@@ -281,7 +276,6 @@ void PresentationController::noticeMove() {
     const bool wasWhatIf = view_.isWhatIf;
     if ((view_.isExploring || !stop()) && !setUp_.isOpen()) findNote();
     if (stop() && wasWhatIf) flow_.setView(view_.isWhatIf ? whatIfView() : stop()->view);
-    if (isLive()) headline_.follow(animates_());
     viewChanged.notify();
 }
 
@@ -302,7 +296,6 @@ void PresentationController::findNote() {
 
 // The stops no longer apply once the presenter has opened an unrelated run.
 void PresentationController::noticeRun() {
-    trail_.clear();
     if (std::exchange(isRestarting_, false)) {
         view_.isMoving = false;
         return;

@@ -9,7 +9,6 @@
 #include <string>
 #include <vector>
 
-#include "session/presentation/live_headline.h"
 #include "session/presentation/presentation.h"
 #include "session/presentation/presentation_keys.h"
 #include "session/run/simulation.h"
@@ -36,7 +35,6 @@ public:
                            std::function<bool()> animates);
     PresentationController(const PresentationController&) = delete;
     PresentationController& operator=(const PresentationController&) = delete;
-    ~PresentationController() { playback_.setProjected(false); }
 
     const PresentationView& view() const { return view_; }
     const Presentation& presentation() const { return presentation_; }
@@ -45,9 +43,8 @@ public:
     // Null if there is no such stop.
     const lesson::Stop* stop() const { return stopAt(view_.number); }
     const lesson::Stop* next() const { return stopAt(view_.number + 1); }
-    // In a live run or a "what if", the standard panels and a headline take the slide's place.
+    // In a live run or a "what if", the stage takes the slide's place.
     bool isLive() const { return !stop() || view_.isWhatIf || view_.isExploring; }
-    const LiveHeadline& headline() const { return headline_; }
     std::string describeNext() const;
     // What follows the slide number in the presenter view, such as " · Screen is black".
     std::string describeState() const;
@@ -66,10 +63,10 @@ public:
     void startOver();
 
     // Plays to the next stop. A second call on the way jumps there. In a "what if" or a live run,
-    // it goes to the next milestone. A "what if" ends if there is none, or if reaching it would
+    // it goes to the next cue. A "what if" ends if there is none, or if reaching it would
     // give away a poll.
     void forward();
-    // Goes to the previous stop. In a "what if", it takes back one forward() and then returns to
+    // Goes to the previous stop. In a "what if", it goes back by cue and then returns to
     // the stop, so that a clicker can leave however far the simulation has played.
     void back();
     void goTo(int number);
@@ -131,9 +128,7 @@ private:
     Presentation presentation_;
     std::function<bool()> animates_;
     PresentationView view_;
-    LiveHeadline headline_;
-    std::vector<Step> trail_;  // the steps that forward() has left in a "what if" or a live run
-    double idleSeconds_ = 0;   // spent on the time after the stop's last step
+    double idleSeconds_ = 0;  // spent on the time after the stop's last step
     std::optional<std::chrono::steady_clock::time_point> started_;
     std::map<std::string, Votes> votesByQuestion_;
     Votes* votes_ = nullptr;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What going forward and back means while the simulation has the keys: in a "what if", and in a
 // live run.
-#include "session/playback/milestone_text.h"
 #include "session/presentation/presentation_controller.h"
 
 namespace lockstep::session {
@@ -37,11 +36,7 @@ lesson::View PresentationController::whatIfView() const {
     return view;
 }
 
-void PresentationController::endWhatIf() {
-    view_.isWhatIf = false;
-    headline_.clear();
-    trail_.clear();
-}
+void PresentationController::endWhatIf() { view_.isWhatIf = false; }
 
 void PresentationController::returnToSlide() {
     if (view_.isWhatIf || view_.isExploring) goTo(view_.number);
@@ -62,37 +57,27 @@ bool PresentationController::givesAwayPoll(Step destination) const {
 
 void PresentationController::advanceRun() {
     if (setUp_.isOpen()) return rewindRun();
-    const Step here = run_.timeline().step();
-    const bool wasPlaying = playback_.isPlaying();
     // The audience's predictions hold the run back by themselves.
-    const bool mayEnd = view_.isWhatIf && !run_.hasAsker();
-    if (mayEnd) {
-        playback_.pause();
-        Step destination = run_.recordNextMilestone();
-        if (destination == 0) destination = here + stepsToNextHeadline(run_.timeline());
-        if (destination == here || givesAwayPoll(destination)) {
+    if (view_.isWhatIf && !run_.hasAsker() && playback_.cue()) {
+        const std::optional<Cue> next = playback_.nextCue();
+        if (!next || givesAwayPoll(next->step)) {
             returnToSlide();
-            return run_.tell(destination == here
-                                 ? "Returned to the slide, because no milestone is coming up."
+            return run_.tell(!next
+                                 ? "Returned to the slide, because nothing more happens."
                                  : "Returned to the slide, because the next steps would give away "
                                    "a poll. In a “what if”, Shift+→ steps through them anyway.");
         }
     }
-    if (!wasPlaying && (trail_.empty() || trail_.back() < here)) trail_.push_back(here);
-    playback_.skipToMilestone(animates_() && !(mayEnd && wasPlaying));
+    playback_.next();
 }
 
 void PresentationController::rewindRun() {
     if (setUp_.isOpen()) return view_.isWhatIf ? returnToSlide() : setUp_.cancel();
-    const Step here = run_.timeline().step();
-    // A milestone may still be on its way, with no step taken yet.
-    const bool wasPlaying = playback_.isPlaying();
-    while (!trail_.empty() && (trail_.back() > here || (trail_.back() == here && !wasPlaying)))
-        trail_.pop_back();
-    if (trail_.empty()) return view_.isWhatIf ? returnToSlide() : void(run_.previousMilestone());
-    const Step earlier = trail_.back();
-    trail_.pop_back();
-    run_.goTo(earlier);
+    const std::optional<Cue> earlier = playback_.previousCue();
+    const bool isPastSlide = !view_.isWhatIf || stop()->run != run_.sharedTimeline() ||
+                             (earlier && earlier->step > stop()->at.step);
+    if (earlier && isPastSlide) return playback_.jumpTo(*earlier);
+    if (view_.isWhatIf) returnToSlide();
 }
 
 }  // namespace lockstep::session

@@ -6,7 +6,7 @@
 
 #include "base/message.h"
 #include "script/action_text.h"
-#include "session/playback/narration.h"
+#include "session/playback/cue_table.h"
 #include "session/run/mend.h"
 #include "session/run/savepoints.h"
 #include "session/run/starting_state.h"
@@ -31,6 +31,11 @@ const std::shared_ptr<const FactTable>& Run::facts() const {
     factsBranch_ = timeline_->branch();
     factsStep_ = moment.step;
     return facts_;
+}
+
+CueTable& Run::cues() const {
+    if (!cues_) cues_ = std::make_shared<CueTable>(*timeline_);
+    return *cues_;
 }
 
 Scenario Run::presentScenario() const {
@@ -84,7 +89,7 @@ void Run::exchange(std::shared_ptr<Timeline> timeline, const RunFile& file) {
         endDrag();
         undoSteps_.clear();
     }
-    story_.reset();
+    cues_.reset();
     timeline_ = std::move(timeline);
     file_ = file;
     factsAreCurrent_ = false;
@@ -117,6 +122,7 @@ void Run::restoreRules() {
 
 std::string Run::act(const Action& action) {
     if (!isEditing_) return edit([&] { return act(action); });
+    if (takesAction && takesAction(action)) return {};
     std::string why;
     apply(Move::step, [&](Timeline& timeline) {
         if (timeline.world().refusal(action).empty()) aboutToAct.notify();

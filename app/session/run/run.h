@@ -17,7 +17,7 @@
 
 namespace lockstep::session {
 
-class Story;
+class CueTable;
 
 // The file that a run was opened from or saved to.
 struct RunFile {
@@ -63,9 +63,10 @@ public:
     void setFile(const RunFile& file) { file_ = file; }
     // The current facts and what the last step changed, calculated on first use.
     const std::shared_ptr<const FactTable>& facts() const;
-    // The run's situations, or null. Each new timeline starts without them.
-    const std::shared_ptr<Story>& story() const { return story_; }
-    void setStory(std::shared_ptr<Story> story) { story_ = std::move(story); }
+    // By default, it has the topic's built-in file and the timeline's own notes.
+    CueTable& cues() const;
+    // Lasts until the timeline is replaced.
+    void setCues(std::shared_ptr<CueTable> cues) { cues_ = std::move(cues); }
     // The scenario with the current settings and flaws.
     Scenario presentScenario() const;
 
@@ -116,14 +117,6 @@ public:
     bool checkCanStep();
     bool step();
     bool back();
-    bool nextMilestone();
-    // Records the run up to its next milestone without moving there, and returns that step. It
-    // returns 0 if there is none, or if the user is to predict it.
-    Step recordNextMilestone();
-    // Advances by `count` steps, for when there is no next milestone. A count of 0 goes to the end
-    // of the recording, and tells the user that no milestone is coming.
-    void skipSteps(Step count);
-    bool previousMilestone();
     void goTo(Step step) { goTo(timeline_->branch(), step); }
     void goTo(int branch, Step step);
     void goToStart() { goTo(0); }
@@ -153,6 +146,9 @@ public:
     }
     bool hasAsker() const { return asker_ != nullptr; }
     bool holdsBack() const { return (gate_ && gate_()) || (asker_ && asker_()); }
+
+    // Gets each of the user's actions first, and returns true if the run has it recorded already.
+    std::function<bool(const Action&)> takesAction;
 
     Notifier<Run> interrupted;  // the user is about to move or replace the timeline
     Notifier<Run, const Timeline*, LeftRun::Why> replacing;  // with the next timeline
@@ -197,13 +193,10 @@ private:
     // Runs `work` and notifies observers, unless it returns false.
     bool apply(Move move, const std::function<bool(Timeline&)>& work);
     void resetShownTime();
-    Step stepsToNextMilestone() const;
-    std::vector<Step> milestoneSteps() const;
-    Step nextRecordedMilestone() const;
 
     const Catalog& catalog_;
     std::shared_ptr<Timeline> timeline_;
-    std::shared_ptr<Story> story_;
+    mutable std::shared_ptr<CueTable> cues_;
     RunFile file_;
     Time shownTime_{};
     script::RunawayGuard runawayGuard_;

@@ -5,6 +5,7 @@
 #include "session/diagram/diagram_controller.h"
 #include "session/sandbox/sandbox_controller.h"
 #include "session/set_up/set_up_controller.h"
+#include "session/stage/presenter.h"
 
 namespace lockstep::session {
 
@@ -17,6 +18,7 @@ struct Simulation {
     SandboxController sandbox{run, playback, flow};
     SetUpController setUp{*this};
     DiagramController diagram{*this};
+    Presenter presenter{*this};
 };
 
 }  // namespace lockstep::session

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/message.h"
-#include "session/playback/situation.h"
+#include "session/playback/narration.h"
 #include "session/sandbox/sandbox_rules.h"
 #include "session/sandbox/sandbox_visibility.h"
 
@@ -36,28 +36,28 @@ RuleView viewOfRule(const Simulation& simulation, std::size_t index,
     return view;
 }
 
-Narration toldBy(const Playback& playback) {
-    const Narration told = playback.narration({}, false);
-    return told.later && playback.isStepping() ? *told.later : told;
-}
-
-std::vector<ActiveLine> linesOfHeadline(const Simulation& simulation, const Narration& told) {
+std::vector<ActiveLine> linesOfCue(const Simulation& simulation, const Cue& cue) {
+    std::vector<ActiveLine> lines;
+    if (hidesActiveRule(simulation) || cue.eventStep == 0) return lines;
     const Timeline& timeline = simulation.run.timeline();
-    const lesson::Sandbox& content = simulation.sandbox.content();
-    if (hidesActiveRule(simulation)) return {};
-    const Events& events = told.events ? *told.events : timeline.events();
-    // The picture has not shown any event yet.
-    if (!told.event) return {};
-    // A situation is about the event that began it, which need not be its step's main event.
-    const auto beganSituation = [&](const Event& event) {
-        return told.situation && event.kind == told.situation->event.kind &&
-               std::ranges::equal(event.fields, told.situation->event.fields);
+    // A note is about what has just happened at its subject, if anything has.
+    const auto isTold = [&](const Event& event) {
+        if (cue.event)
+            return event.kind == cue.event->kind &&
+                   std::ranges::equal(event.fields, cue.event->fields);
+        return cue.source != Cue::Source::note || cue.subjects.empty() ||
+               (event.atServer && timeline.setup().name(event.where) == cue.subjects.front());
     };
-    const auto beginning = std::find_if(events.begin(), events.end(), beganSituation);
-    return activeLines(
-        content, timeline,
-        {events, told.before ? *told.before : timeline.before(),
-         beginning == events.end() ? told.event : &*beginning, told.event == mainEvent(events)});
+    const auto visit = [&](Step, const AnyWorld& before, const AnyWorld&, const Events& events) {
+        const Event* main = mainEvent(events);
+        const auto told = std::find_if(events.begin(), events.end(), isTold);
+        if (told == events.end()) return;
+        const Event* primary = isTold(*main) ? main : &*told;
+        lines = activeLines(simulation.sandbox.content(), timeline,
+                            {events, before, primary, primary == main});
+    };
+    timeline.visitSteps(cue.eventStep, cue.eventStep, visit);
+    return lines;
 }
 
 bool isOfScenario(const lesson::Sandbox::Rule& rule, const Simulation& simulation) {
@@ -79,9 +79,10 @@ std::string reasonOfRule(const lesson::Sandbox::Rule& rule, const TopicInfo& top
 RuleView currentRule(const Simulation& simulation, std::size_t previous) {
     const Timeline& timeline = simulation.run.timeline();
     const auto& rules = simulation.sandbox.content().rules;
-    const Narration told = toldBy(simulation.playback);
-    const bool isCurrent = told.step == timeline.step();
-    std::vector<ActiveLine> active = linesOfHeadline(simulation, told);
+    const Cue* cue = simulation.playback.cue();
+    const bool isCurrent = !cue || cue->eventStep == timeline.step();
+    std::vector<ActiveLine> active;
+    if (cue) active = linesOfCue(simulation, *cue);
     // A scenario's own rules go first. The others appear only once the user has changed the run.
     const auto isOwn = [&](const ActiveLine& line) {
         return line.isBroken || isOfScenario(rules[line.rule], simulation);
@@ -114,9 +115,6 @@ RuleView currentRule(const Simulation& simulation, std::size_t previous) {
         return view;
     }
     view.reason = reasonOfRule(rules[index], timeline.topic().info());
-    // At full speed, one headline can outlast hundreds of steps.
-    if (!isCurrent && simulation.playback.animation().isFullSpeed)
-        view.heading = text::message("This rule ran at step {step}", {{"step", told.step}});
     if (active.empty()) {
         view.heading = timeline.step() == 0 ? "No rule has run yet" : "Waiting for the next rule";
     } else if (active.front().isBroken) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The one rule that the Rules tab shows. It follows the headline, or each step that the user takes.
+// The one rule that the Rules tab shows. It follows the cue.
 #pragma once
 
 #include <string>

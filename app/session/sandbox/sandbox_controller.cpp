@@ -12,7 +12,6 @@
 #include "session/diagram/node_edits.h"
 #include "session/diagram/own_settings.h"
 #include "session/playback/narration.h"
-#include "session/playback/story.h"
 #include "session/run/run_editor.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
@@ -29,17 +28,17 @@ SandboxController::SandboxController(Run& run, Playback& playback, const LessonF
         deferredValue_.reset();
     });
     run_.moved.subscribe([this](Move) {
-        if (std::exchange(hasActed_, false)) closeMenu();
+        if (!std::exchange(hasActed_, false)) return;
+        closeMenu();
+        if (!playback_.isSilent()) playback_.answerAction();
     });
     run_.extended.subscribe([this](const auto& before) { noteUserSteps(before); });
     run_.acted.subscribe([this] {
-        if (run_.story()) run_.story()->setOutline({});
         hasActed_ = true;
         edited_.reset();
         for (Origin& origin : origins_) {
             if (origin.timeline.lock() != run_.sharedTimeline()) continue;
             origin.isChanged = origin.hasUserActions = true;
-            origin.isAsWritten = false;
         }
     });
 }
@@ -60,7 +59,8 @@ SandboxView SandboxController::view() const {
 }
 
 void SandboxController::closeMenu() {
-    if (!flow_.showsLessonDiagram()) playback_.resume();
+    const bool isInLesson = flow_.showsLessonDiagram() && !flow_.isPresenting();
+    isInLesson && !playback_.isPlaying() ? playback_.pause() : playback_.resume();
 }
 
 std::string SandboxController::toggleFlaw(std::size_t index) {
@@ -112,6 +112,15 @@ std::string SandboxController::act(const std::string& line) {
     const auto action =
         possibleAction(line, run_.timeline().topic().info(), run_.timeline().world(), error);
     return action ? act(*action) : error;
+}
+
+std::string SandboxController::tryActions(std::span<const std::string> lines) {
+    return run_.edit([&] {
+        std::string error;
+        for (const std::string& line : lines)
+            if (error.empty()) error = act(line);
+        return error;
+    });
 }
 
 std::string SandboxController::changeHeader(const figures::Edit& edit, bool mayRestart) {
@@ -189,8 +198,7 @@ std::string SandboxController::editStart(const HeaderChange& change) {
 
 void SandboxController::replaceRun(const std::shared_ptr<Timeline>& timeline, bool keepsAllWork) {
     if (const Origin* origin = originOf(run_.timeline()); origin && !originOf(*timeline))
-        addOrigin({timeline, origin->scenario, true, origin->hasUserActions, origin->script,
-                   origin->outline});
+        addOrigin({timeline, origin->scenario, true, origin->hasUserActions, origin->script});
     // Saving must not replace a file's steps with different ones.
     const bool keepsFile = run_.timeline().stepCount() == 0 || timeline->step() > 0;
     const Time shown = run_.shownTime();

@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -28,8 +29,6 @@ struct TopicFigures;
 }  // namespace lockstep::figures
 
 namespace lockstep::session {
-
-struct ScenarioOutline;
 
 struct SandboxView {
     struct Button {
@@ -62,9 +61,9 @@ public:
     void define(const std::string& topic, lesson::Sandbox content);
 
     // Opens the topic's first scenario, or its default run if it has no scenarios.
-    std::string openTopic(const TopicInterface& topic, bool plays = false);
-    // Opens one of the current topic's scenarios after its set-up, with its script recorded ahead.
-    std::string openScenario(std::size_t index, bool plays = false);
+    std::string openTopic(const TopicInterface& topic);
+    // Opens one of the current topic's scenarios at its first cue, with its script recorded ahead.
+    std::string openScenario(std::size_t index);
     // Continues a run that the user left for another topic.
     void resume(std::shared_ptr<Timeline> timeline, const RunFile& file);
     // Says which scenario a saved run began with, before that run is opened. It then has that
@@ -77,6 +76,8 @@ public:
     // The user's action. Before the first step, one that sets a value edits the starting state.
     std::string act(const Action& action);
     std::string act(const std::string& line);
+    // What a scenario suggests trying, as one undo step.
+    std::string tryActions(std::span<const std::string> lines);
     // Whether act() would edit the starting state for this script line.
     bool setsStartingValue(const std::string& line) const;
     // Applies an edit that changes the header, or else notifies `restartProposed`. With
@@ -116,10 +117,11 @@ public:
     // Whether the run replaced one of another topic or scenario. It then opens on its own panels,
     // whichever ones the user had chosen.
     bool resetsPanels() const { return resetsPanels_; }
-    // How its script goes without the user's actions. Null without a scenario.
-    std::shared_ptr<const ScenarioOutline> outline() const;
-    // To the first step after the scenario's set-up.
+    // The first step after the scenario's set-up, or 0.
+    Step openingStep() const;
     void goToOpening();
+    // Whether the picture is one of the scenario as it was written, not of the user's own run.
+    bool followsScenario() const;
     // The step of the user's last action in a scenario. The steps after it are the script's.
     std::optional<Step> lastUserStep() const;
     // Whether the user has changed a setting or a flaw in the middle of a scenario, and has done
@@ -143,8 +145,7 @@ private:
         bool isChanged = false;
         bool hasUserActions = false;
         ScenarioScript script = ScenarioScript();
-        std::shared_ptr<const ScenarioOutline> outline = {};
-        bool isAsWritten = false;  // so that its result is true
+        bool isAsWritten = false;  // its header is, so its notes are true
     };
 
     struct Rebuild {
@@ -155,10 +156,9 @@ private:
     std::string rebuild(const figures::Edit& edit);
     const lesson::Sandbox& contentOf(const TopicInterface& topic) const;
     std::string open(const TopicInterface& topic, std::size_t index);
-    std::string playUnless(std::string error, bool plays);
     const Origin* originOf(const Timeline& timeline) const;
     void addOrigin(Origin origin);
-    std::string recordScenario(Origin& origin, Timeline& timeline) const;
+    static std::string recordScenario(Origin& origin, Timeline& timeline);
     void arrangeScreen();
     void noteUserSteps(const Timeline::Savepoint& before);
     bool isOwnRun() const;

@@ -6,19 +6,10 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/short_text.h"
-#include "session/playback/story.h"
 #include "session/sandbox/sandbox_controller.h"
 
 namespace lockstep::session {
 namespace {
-
-// The new run may never reach the scenario's key moments, so only its times remain.
-std::shared_ptr<const ScenarioOutline> outlineIn(const Timeline& rebuilt, ScenarioOutline outline) {
-    outline.moments.clear();
-    for (ScenarioOutline::Point* point : {&outline.opening, &outline.ending})
-        if (point->step > 0) point->step = stepAt(rebuilt, point->time);
-    return std::make_shared<const ScenarioOutline>(std::move(outline));
-}
 
 std::string rebuildNotice(const std::string& summary, std::optional<Time> replayedTo,
                           std::size_t skipped) {
@@ -53,7 +44,6 @@ std::string SandboxController::rebuild(const figures::Edit& edit) {
     if (const Origin* origin = originOf(*old)) {
         Origin changed{timeline, origin->scenario, true, true, origin->script};
         changed.script.moveTo(*timeline, *old, edit.rewrite);
-        if (origin->outline) changed.outline = outlineIn(*timeline, *origin->outline);
         addOrigin(std::move(changed));
     }
     std::erase_if(rebuilds_, [](const Rebuild& one) { return one.after.expired(); });

@@ -6,8 +6,8 @@
 #include "kernel/setting_facts.h"
 #include "kernel/step_words.h"
 #include "lesson/run.h"
+#include "session/playback/event_entries.h"
 #include "session/playback/milestone_text.h"
-#include "session/playback/sentence_truth.h"
 #include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {

@@ -6,6 +6,7 @@
 #include "figures/catalog.h"
 #include "lesson/link_ids.h"
 #include "script/reader.h"
+#include "session/playback/cue_table.h"
 #include "session/sandbox/first_run.h"
 #include "session/sandbox/sandbox_controller.h"
 #include "session/sandbox/scenario_screen.h"
@@ -43,11 +44,6 @@ ScenarioScript scenarioScriptOf(const script::Script& source) {
 
 }  // namespace
 
-std::string SandboxController::playUnless(std::string error, bool plays) {
-    if (error.empty() && plays && run_.canStep()) playback_.play();
-    return error;
-}
-
 const lesson::Sandbox& SandboxController::contentOf(const TopicInterface& topic) const {
     const auto found = overrides_.find(topic.info().id);
     return found == overrides_.end() ? lesson::builtInSandbox(topic.info().id) : found->second;
@@ -63,7 +59,6 @@ const lesson::Sandbox& SandboxController::content() const {
     return example_ ? arranged_.at(example_) : contentOf(run_.timeline().topic());
 }
 
-// A lesson's page tells its own story, and a situation could answer one of its questions.
 void SandboxController::arrangeScreen() {
     const lesson::Sandbox& all = contentOf(run_.timeline().topic());
     const std::optional<std::size_t> index = scenario();
@@ -72,25 +67,18 @@ void SandboxController::arrangeScreen() {
     const TopicInterface* topic = &run_.timeline().topic();
     const bool isNewScenario = example_ && std::exchange(lastExample_, example_) != example_;
     resetsPanels_ = std::exchange(lastTopic_, topic) != topic || isNewScenario;
-    if (flow_.showsPage()) return;
-    run_.setStory(std::make_shared<Story>(run_.timeline(), all));
-    if (const Origin* origin = originOf(run_.timeline()); origin && origin->isAsWritten)
-        run_.story()->setOutline(*origin->outline);
+    const Origin* origin = originOf(run_.timeline());
+    run_.setCues(std::make_shared<CueTable>(
+        run_.timeline(), all,
+        origin && origin->isAsWritten ? origin->script.notes() : notesOf(run_.timeline())));
 }
 
 // Leaves the timeline at the scenario's opening.
-std::string SandboxController::recordScenario(Origin& origin, Timeline& timeline) const {
-    constexpr Step maxUnrecordedSteps = 1500;  // the timeline must be able to look that far ahead
-    const lesson::Sandbox& all = contentOf(timeline.topic());
-    const lesson::Sandbox::Example& scenario = all.scenarios[origin.scenario];
+std::string SandboxController::recordScenario(Origin& origin, Timeline& timeline) {
     std::string error = origin.script.record(timeline);
-    origin.outline = std::make_shared<ScenarioOutline>(outlineOf(scenario, all, timeline));
-    const Step opening = origin.outline->opening.step;
-    if (!scenario.result.empty() && timeline.stepCount() - opening <= maxUnrecordedSteps)
-        origin.script.deleteTail(timeline);
-    timeline.seek(std::min(opening, timeline.stepCount()));
-    while (timeline.step() < opening && timeline.stepClock()) {
-    }
+    const PlacedNotes& notes = origin.script.notes();
+    timeline.switchTo(notes.empty() ? 0 : notes.front().branch, 0);
+    timeline.seek(notes.empty() ? 0 : notes.front().step);
     return error;
 }
 
@@ -105,19 +93,33 @@ std::vector<std::string> SandboxController::panels() const {
     if (!example_) return names;
     for (const lesson::Reference& panel : example_->panels)
         names.push_back(panel.name);
-    const Origin* origin = originOf(run_.timeline());
-    if (names.empty() || !origin || !origin->hasUserActions) return names;
-    for (const lesson::Reference& panel : example_->laterPanels)
-        names.push_back(panel.name);
     return names;
 }
 
-std::shared_ptr<const ScenarioOutline> SandboxController::outline() const {
+Step SandboxController::openingStep() const {
     const Origin* origin = originOf(run_.timeline());
-    return origin ? origin->outline : nullptr;
+    return origin && !origin->script.notes().empty() ? origin->script.notes().front().step : 0;
 }
 
-void SandboxController::goToOpening() { run_.goTo(outline() ? outline()->opening.step : 0); }
+void SandboxController::goToOpening() {
+    const PlacedNotes& notes = run_.cues().notes();
+    if (notes.empty() || !originOf(run_.timeline())) {
+        const Step step = std::min(openingStep(), run_.timeline().stepCount());
+        return playback_.jumpTo(
+            {Cue::Source::step, run_.timeline().branch(), step, run_.timeline().timeAt(step)});
+    }
+    playback_.jumpTo(cueOfNote(notes, 0));
+}
+
+bool SandboxController::followsScenario() const {
+    const Timeline& timeline = run_.timeline();
+    const Origin* origin = originOf(timeline);
+    const auto isAhead = [&](const PlacedNote& note) {
+        return note.branch == timeline.branch() && note.step >= timeline.step();
+    };
+    return origin && origin->isAsWritten &&
+           (!origin->isChanged || std::ranges::any_of(origin->script.notes(), isAhead));
+}
 
 std::optional<Step> SandboxController::lastUserStep() const {
     const Origin* origin = originOf(run_.timeline());
@@ -132,16 +134,16 @@ bool SandboxController::followsLateChange() const {
     return change > 0 && change <= timeline.step() && !isUnchangedScenario(timeline);
 }
 
-std::string SandboxController::openTopic(const TopicInterface& topic, bool plays) {
-    if (!contentOf(topic).scenarios.empty()) return playUnless(open(topic, 0), plays);
+std::string SandboxController::openTopic(const TopicInterface& topic) {
+    if (!contentOf(topic).scenarios.empty()) return open(topic, 0);
     Scenario defaults;
     defaults.topic = topic.info().id;
     defaults.seed = firstRunOf(topic).seed;
-    return playUnless(run_.start(defaults), plays);
+    return run_.start(defaults);
 }
 
-std::string SandboxController::openScenario(std::size_t index, bool plays) {
-    return playUnless(open(run_.timeline().topic(), index), plays);
+std::string SandboxController::openScenario(std::size_t index) {
+    return open(run_.timeline().topic(), index);
 }
 
 std::string SandboxController::open(const TopicInterface& topic, std::size_t index) {
@@ -159,6 +161,7 @@ std::string SandboxController::open(const TopicInterface& topic, std::size_t ind
     if (std::string error = recordScenario(origin, *timeline); !error.empty()) return error;
     addOrigin(std::move(origin));
     run_.adopt(std::move(timeline), {});
+    goToOpening();
     return {};
 }
 

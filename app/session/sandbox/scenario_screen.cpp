@@ -3,9 +3,6 @@
 
 #include <algorithm>
 
-#include "lesson/run.h"
-#include "session/playback/milestone_text.h"
-
 namespace lockstep::session {
 namespace {
 
@@ -52,57 +49,12 @@ void chooseSettings(const Sandbox::Example& scenario, Sandbox& content) {
     }
 }
 
-void goToOpening(const Sandbox::Example& scenario, Timeline& timeline) {
-    std::vector<Fault> ignored;  // `lockstep check` reports them
-    const auto opens = scenario.opensWhen.empty()
-                           ? std::nullopt
-                           : lesson::readCondition(scenario.opensWhen, timeline, ignored);
-    timeline.seek(0);
-    while (opens && !opens->holds(timeline))
-        if (!timeline.forward()) return timeline.seek(0);
-}
-
-std::optional<ScenarioOutline::Point> momentHere(const std::string& id, const Sandbox& content,
-                                                 const Timeline& timeline, Story& story) {
-    const SituationPointer situation = story.beginningAt(timeline.step());
-    if (situation && situation->spec->id.name == id)
-        return {{timeline.step(), timeline.time(), situation->label(timeline.setup()),
-                 situation->ink()}};
-    for (const Event& event : timeline.events())
-        if (event.kind->id == id)
-            return {{timeline.step(), timeline.time(),
-                     milestoneText(event, timeline.setup(), content).label,
-                     inkOf(Narration{{}, {}, &event})}};
-    return std::nullopt;
-}
-
 }  // namespace
 
 Sandbox contentFor(const Sandbox::Example& scenario, Sandbox content) {
     if (!scenario.actions.empty()) chooseActions(scenario, content);
     if (!scenario.settings.empty()) chooseSettings(scenario, content);
     return content;
-}
-
-ScenarioOutline outlineOf(const Sandbox::Example& scenario, const Sandbox& content,
-                          Timeline& timeline) {
-    goToOpening(scenario, timeline);
-    ScenarioOutline outline{{timeline.step(), timeline.time()},
-                            {timeline.stepCount(), timeline.timeAt(timeline.stepCount())},
-                            {},
-                            scenario.result,
-                            scenario.suggestion,
-                            scenario.name,
-                            scenario.description};
-    Story story(timeline, content);
-    while (outline.moments.size() < scenario.moments.size() && timeline.forward()) {
-        const Sandbox::KeyMoment& wanted = scenario.moments[outline.moments.size()];
-        auto moment = momentHere(wanted.at.name, content, timeline, story);
-        if (!moment) continue;
-        if (!wanted.label.empty()) moment->label = wanted.label;
-        outline.moments.push_back(std::move(*moment));
-    }
-    return outline;
 }
 
 }  // namespace lockstep::session

@@ -34,29 +34,32 @@ std::string ScenarioScript::record(Timeline& timeline) {
     ScriptListener listener;
     std::vector<End> ends;
     branches_.clear();
-    tail_ = timeline.savepoint();
+    notes_.clear();
     for (const std::string& line : commands_) {
         std::vector<Fault> errors;
         const auto read = script::readCommands(line, timeline, errors);
         if (!read) return errors.front().message;
-        if (script::Player(timeline, listener).play(*read) == script::Outcome::refused)
+        if (const auto* note = std::get_if<script::NoteCommand>(&read->front().what)) {
+            notes_.push_back(
+                {timeline.branch(), timeline.step(), {timeline.time(), note->text, note->options}});
+        } else if (script::Player(timeline, listener).play(*read) == script::Outcome::refused) {
             return listener.refusal;
+        }
+        // What came before is not ahead of the user on the new branch.
+        if (isCommandOf<script::GoCommand>(read->front())) std::ranges::fill(ends, End());
         ends.push_back({timeline.step(), timeline.time()});
         if (isCommandOf<script::ActCommand>(read->front()))
             branches_[timeline.branch()].ends = ends;
-        if (!isCommandOf<script::RunCommand, script::RunUntilCommand, script::ExpectCommand>(
-                read->front()))
-            tail_ = timeline.savepoint();
     }
     return {};
 }
-
-void ScenarioScript::deleteTail(Timeline& timeline) const { timeline.rollBack(tail_); }
 
 void ScenarioScript::continueAfter(Timeline& timeline, const Timeline::Savepoint& before) {
     if (!timeline.atTip()) return;
     const End present{timeline.step(), timeline.time()};
     std::vector<End> ends = branches_[before.branch].ends;
+    if (present.step > before.step && !changesSettingOrFlaw(timeline.actionAt(present.step)))
+        ends.clear();
     const auto isAhead = [&](const End& end) {
         return end.step > before.step || end.time > before.time;
     };
@@ -65,8 +68,8 @@ void ScenarioScript::continueAfter(Timeline& timeline, const Timeline::Savepoint
         std::vector<Fault> ignored;
         auto read = script::readCommands(commands_[static_cast<std::size_t>(end - ends.begin())],
                                          timeline, ignored);
-        if (read && !isCommandOf<script::GoCommand, script::BackCommand, script::BranchCommand>(
-                        read->front())) {
+        if (read && !isCommandOf<script::GoCommand, script::BackCommand, script::BranchCommand,
+                                 script::NoteCommand>(read->front())) {
             // A wait that the user interrupted still ends when it would have.
             if (end == first && isCommandOf<script::RunCommand, script::IdleCommand>(read->front()))
                 read->front().what =
@@ -108,6 +111,9 @@ void ScenarioScript::moveTo(const Timeline& replayed, const Timeline& old,
     if (const std::optional<Step> other = branches_[old.branch()].firstOtherAction)
         branch.firstOtherAction = stepAt(replayed, old.timeAt(*other));
     branches_ = {{replayed.branch(), std::move(branch)}};
+    notes_.resize(std::min<std::size_t>(notes_.size(), 1));
+    for (PlacedNote& opening : notes_)
+        if (opening.step > 0) opening.step = stepAt(replayed, opening.note.time);
 }
 
 Step ScenarioScript::lastUserStep(int branch) const {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Records a scenario's script ahead of the user, and again after each of their actions.
+// Records a scenario's script ahead of the user, and again after they change a setting.
 #pragma once
 
 #include <map>
@@ -9,6 +9,7 @@
 
 #include "kernel/timeline.h"
 #include "script/beside.h"
+#include "session/playback/cue.h"
 
 namespace lockstep::session {
 
@@ -24,11 +25,11 @@ public:
     // Plays from the start, up to the first command that does not apply to this run. Returns why it
     // does not, or else nothing.
     std::string record(Timeline& timeline);
-    // Deletes the steps after the script's last action, which the clock would take anyway. An
-    // action among those then needs no new branch.
-    void deleteTail(Timeline& timeline) const;
-    // The user has acted at `before`. Records the remaining commands, apart from those that are no
-    // longer possible, and leaves the timeline where it was.
+    // They are kept out of the timeline, because they are not part of what the user saves.
+    const PlacedNotes& notes() const { return notes_; }
+    // The user has acted at `before`. After a change to a setting or a flaw, this records the
+    // remaining commands, apart from those that are no longer possible, and leaves the timeline
+    // where it was. Any other action ends the script.
     void continueAfter(Timeline& timeline, const Timeline::Savepoint& before);
     // `replayed` has taken the actions of the current branch of `old` at the same times, under
     // another header, and stands where `old` does.
@@ -52,7 +53,7 @@ private:
 
     std::vector<std::string> commands_;
     std::map<int, Branch> branches_;
-    Timeline::Savepoint tail_;
+    PlacedNotes notes_;
 };
 
 }  // namespace lockstep::session

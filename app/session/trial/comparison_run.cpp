@@ -244,9 +244,9 @@ bool ComparisonRun::isMoving(const Playback& playback) {
 
 Narration ComparisonRun::caption(std::size_t side, const Playback& playback) const {
     const Timeline& run = *sides_[side].trial.run;
-    Narration told = isMoving(playback) ? playback.narration(view_, true) : Narration();
+    if (isMoving(playback)) return {};
     // The difference below both diagrams reports a violation.
-    if (!isMoving(playback) || told.breaksPromise) told = narrate(run.moment(), Citations::omit);
+    Narration told = narrate(run.moment(), Citations::omit);
     // At the start, it would invite clicks that these diagrams do not accept.
     if (run.step() == 0) told.why.clear();
     return told;

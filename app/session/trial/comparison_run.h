@@ -14,6 +14,7 @@
 #include "lesson/side_by_side.h"
 #include "lesson/trial.h"
 #include "session/lesson/lesson_flow.h"
+#include "session/playback/narration.h"
 #include "session/playback/playback.h"
 #include "session/trial/contrast_text.h"
 

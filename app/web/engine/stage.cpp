@@ -9,7 +9,7 @@
 #include "kernel/short_text.h"
 #include "session/playback/narration.h"
 #include "session/sandbox/sandbox_settings.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 #include "svg/animated_mark.h"
 
 namespace lockstep::web {
@@ -288,7 +288,7 @@ figures::View Stage::figureView(drawing::Size pixels) const {
         view.state.spotlight = playback.spotlight(flow.view());
         view.state.instant = playback.instant(flow.view());
     }
-    slides::applyLessonView(view, flow.view(), topic());
+    session::applyLessonView(view, flow.view(), topic());
     if (view.panels.empty() && !setUp.isOpen() && !liveFigures_) view.panels = sandbox.panels();
     view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
     const std::string first = preferredPanel_.empty() ? panelForEmphasis(view) : preferredPanel_;

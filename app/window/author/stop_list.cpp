@@ -12,7 +12,7 @@
 #include <algorithm>
 
 #include "figures/view.h"
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 #include "theme/figure_painter.h"
 #include "window/author/editor.h"
 #include "window/author/inserter.h"
@@ -55,7 +55,7 @@ QPixmap drawThumbnail(Editor& editor, const Files& files, std::size_t index, QSi
     constexpr double width = 520;
     figures::View view{{width, width * size.height() / size.width()}, false};
     view.minScale = 0.8;
-    slides::applyLessonView(view, wanted, run->topic().info());
+    session::applyLessonView(view, wanted, run->topic().info());
     const drawing::Figure figure = figures::buildFigure(*topic, run->moment(), view);
     QPainter painter(&picture);
     painter.setRenderHint(QPainter::Antialiasing);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/panel_choice.h"
+#include "session/stage/panel_choice.h"
 
 #include <algorithm>
 
-namespace lockstep::window {
+namespace lockstep::session {
 
 std::vector<PanelChoice::Entry> PanelChoice::list(const figures::Diagram& diagram,
                                                   const figures::View& view) const {
@@ -25,4 +25,4 @@ std::vector<PanelChoice::Entry> PanelChoice::list(const figures::Diagram& diagra
     return entries;
 }
 
-}  // namespace lockstep::window
+}  // namespace lockstep::session

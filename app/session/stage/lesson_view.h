@@ -5,7 +5,7 @@
 #include "figures/view.h"
 #include "lesson/view.h"
 
-namespace lockstep::slides {
+namespace lockstep::session {
 
 // If a lesson names no panels, the window leaves out optional ones to keep its text at 11 px.
 inline constexpr double lessonMinScale = 1 / figures::screenScale;
@@ -16,4 +16,4 @@ std::vector<std::string> factNames(const std::string& pattern, const TopicInfo& 
 // Sets the panels, highlights, callouts and hidden facts.
 void applyLessonView(figures::View& view, const lesson::View& wanted, const TopicInfo& topic);
 
-}  // namespace lockstep::slides
+}  // namespace lockstep::session

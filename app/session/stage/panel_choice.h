@@ -8,7 +8,7 @@
 
 #include "figures/view.h"
 
-namespace lockstep::window {
+namespace lockstep::session {
 
 class PanelChoice {
 public:
@@ -29,4 +29,4 @@ private:
     std::map<std::string, bool> chosen_;
 };
 
-}  // namespace lockstep::window
+}  // namespace lockstep::session

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "slides/lesson_view.h"
+#include "session/stage/lesson_view.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 #include "figures/restated_facts.h"
 #include "script/setting_id.h"
 
-namespace lockstep::slides {
+namespace lockstep::session {
 
 std::vector<std::string> factNames(const std::string& pattern, const TopicInfo& topic) {
     const Glob glob(pattern);
@@ -50,4 +50,4 @@ void applyLessonView(figures::View& view, const lesson::View& wanted, const Topi
     }
 }
 
-}  // namespace lockstep::slides
+}  // namespace lockstep::session

@@ -1,0 +1,348 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/cue_card.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "drawing/bounds.h"
+#include "drawing/motion.h"
+#include "drawing/shapes.h"
+#include "drawing/text_width.h"
+#include "figures/coverage.h"
+#include "figures/emphasis.h"
+#include "figures/kit/marks.h"
+#include "script/split.h"
+
+namespace lockstep::figures {
+namespace {
+
+constexpr double cardPadding = 12;
+constexpr double cardMargin = 6;
+constexpr double cardLeading = 1.34;
+constexpr double cardDetailSize = 13.5;
+constexpr double cardLinkHeight = 22;
+constexpr double narrowestWideFigure = 600;
+
+// A phone has no space for larger text.
+double cardTextSize(Size figure) { return figure.width < narrowestWideFigure ? 15 : cueTextSize; }
+
+// The shape that stands for a node or a token, without the labels around it.
+const Part* bodyOf(const Mark& mark) {
+    const auto area = [](const Part& part) {
+        const bool isBody = part.trail <= 0 && part.style.opacity > 0 && part.key != "halo" &&
+                            !std::holds_alternative<Text>(part.shape);
+        return isBody ? boundsOf(part).width * boundsOf(part).height : 0;
+    };
+    const auto largest = std::ranges::max_element(mark.parts, {}, area);
+    return largest == mark.parts.end() || area(*largest) == 0 ? nullptr : &*largest;
+}
+
+// A line is pointed at in its middle.
+Rect targetOf(const Mark& mark, drawing::Time time) {
+    const Part* body = bodyOf(mark);
+    const Point place = placeAt(mark, time);
+    if (!body) return moved(boundsOf(mark), place - mark.place);
+    if (body->style.fill || !std::holds_alternative<Path>(body->shape))
+        return moved(boundsOf(*body), place);
+    const std::vector<Outline> lines = outlinesOf(body->shape);
+    if (lines.empty()) return around(place, {2, 2});
+    const std::vector<Point>& points = lines.front().points;
+    const Point middle = between(points[(points.size() - 1) / 2], points[points.size() / 2], 0.5);
+    return around(place + middle, {2, 2});
+}
+
+Point nearestIn(const Rect& rect, Point point) {
+    return {std::clamp(point.x, rect.x, rect.right()), std::clamp(point.y, rect.y, rect.bottom())};
+}
+
+// Only a role's color is strong enough for text.
+Ink nodeInk(const Mark& node) {
+    for (const Part& part : node.parts) {
+        for (const Ink ink : {part.style.stroke.ink, part.style.fill.ink}) {
+            const bool hasRole = ink.meaning == Meaning::leader ||
+                                 ink.meaning == Meaning::candidate ||
+                                 ink.meaning == Meaning::series;
+            if (hasRole && !std::holds_alternative<Text>(part.shape) && part.key == "body")
+                return {ink.meaning, Tone::full, ink.number};
+        }
+    }
+    return Ink::text;
+}
+
+struct CardRun {
+    std::string text;
+    Weight weight;
+    Ink ink;
+};
+// Its runs have no spaces between them: "S1" and "’s".
+using CardWord = std::vector<CardRun>;
+
+bool isNameCharacter(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
+
+// A label of one letter could be the article "a", so it counts only after a noun.
+std::vector<CardWord> wordsOfCard(const Figure& figure, const CueCard& card,
+                                  const Mark** firstNamed = nullptr) {
+    std::vector<CardWord> words;
+    bool isBold = false;
+    bool followsNoun = false;
+    for (const std::string& written : script::splitAt(card.sentence, " ")) {
+        CardWord& word = words.emplace_back();
+        for (std::string_view rest = written; !rest.empty();) {
+            if (rest.starts_with("**")) {
+                isBold = !isBold;
+                rest.remove_prefix(2);
+                continue;
+            }
+            CardRun run{std::string(rest.substr(0, rest.find("**"))),
+                        isBold ? Weight::bold : Weight::regular, Ink::text};
+            for (const auto& [label, name] : card.nodes) {
+                const bool isNamed = word.empty() && run.text.starts_with(label) &&
+                                     !isNameCharacter(run.text[label.size()]) &&
+                                     (label.size() > 1 || followsNoun);
+                const Mark* node = isNamed ? findItem(figure, name) : nullptr;
+                if (node && firstNamed && !*firstNamed) *firstNamed = node;
+                if (node) run = {label, Weight::semibold, nodeInk(*node)};
+            }
+            rest.remove_prefix(run.text.size());
+            word.push_back(std::move(run));
+        }
+        followsNoun = written.ends_with("erver");
+    }
+    return words;
+}
+
+// The card's marks, relative to its top left corner.
+class CardLayout {
+public:
+    CardLayout(const CueCard& card, const std::vector<CardWord>& words, double size, double width)
+        : right_(width - cardPadding) {
+        addParagraph("heading", card.heading, Weight::semibold, Ink::accent);
+        addSentence(words, size);
+        if (!card.reason.empty() || !card.rule.empty()) newLine(6);
+        addParagraph("reason", card.reason, Weight::regular, Ink::text);
+        if (!card.rule.empty()) addRule(card.rule);
+        for (const CueCard::Link& link : card.links)
+            addLink(link, card.links.size() == 1 && !link.isButton);
+        newLine(0);
+    }
+
+    Size size() const { return {widest_ + cardPadding, at_.y + cardPadding - 3}; }
+
+    Mark text;
+    std::vector<Mark> links;
+
+private:
+    void newLine(double gap) { at_ = {cardPadding, at_.y + std::exchange(lineHeight_, 0) + gap}; }
+
+    // Returns where a piece of this size starts, in the middle of its line.
+    Point reserve(double width, double height, double space) {
+        if (lineHeight_ > 0 && at_.x + space + width > right_) newLine(0);
+        if (lineHeight_ > 0) at_.x += space;
+        lineHeight_ = std::max(lineHeight_, height);
+        const Point start{at_.x, at_.y + lineHeight_ / 2};
+        widest_ = std::max(widest_, at_.x += width);
+        return start;
+    }
+
+    void addSentence(const std::vector<CardWord>& words, double size) {
+        const double space = textWidth(" ", size);
+        for (const CardWord& word : words) {
+            double width = 0;
+            for (const CardRun& run : word)
+                width += textWidth(run.text, size, run.weight);
+            Point start = reserve(width, size * cardLeading, space);
+            for (const CardRun& run : word) {
+                Part* last = text.parts.empty() ? nullptr : &text.parts.back();
+                Text* before = last ? &std::get<Text>(last->shape) : nullptr;
+                if (before && start.x > cardPadding && before->weight == run.weight &&
+                    last->style.fill.ink == run.ink) {
+                    before->words += (&run == word.data() ? " " : "") + run.text;
+                } else {
+                    text.label("text" + std::to_string(text.parts.size()), run.text, start, size,
+                               run.weight, run.ink, Anchor::start);
+                }
+                start.x += textWidth(run.text, size, run.weight);
+            }
+        }
+    }
+
+    void addParagraph(const std::string& key, const std::string& words, Weight weight, Ink ink) {
+        constexpr std::size_t maxLines = 12;
+        if (words.empty()) return;
+        for (const std::string& line :
+             wrapped(words, right_ - cardPadding, cardDetailSize, weight, maxLines)) {
+            const Point start =
+                reserve(textWidth(line, cardDetailSize, weight), cardDetailSize * cardLeading, 0);
+            text.label(key + std::to_string(text.parts.size()), line, start, cardDetailSize, weight,
+                       ink, Anchor::start);
+            newLine(0);
+        }
+    }
+
+    void addRule(const std::string& rule) {
+        constexpr double inset = 6;
+        newLine(4);
+        const double width = textWidth(rule, size::small, Weight::regular, Face::code) + 2 * inset;
+        const Point start = reserve(width, cardLinkHeight, 0);
+        text.add("rule-band", Box{{start.x, start.y - 10, width, 20}, 4}, filled(Ink::lit.soft()));
+        text.add(code("rule", rule, {start.x + inset, baselineAt(start.y, size::small)},
+                      size::small, Ink::text));
+        newLine(2);
+    }
+
+    // A link that is alone goes to the right, on the sentence's last line if it fits there.
+    void addLink(const CueCard::Link& link, bool isAlone) {
+        if (!isAlone && links.empty()) newLine(4);
+        const double width =
+            textWidth(link.label, size::label, Weight::semibold) + (link.isButton ? 20 : 8);
+        Point start = reserve(width, cardLinkHeight, 12);
+        if (isAlone) start.x = widest_ - width;
+        Mark& mark = links.emplace_back(markAt({cueCardId, link.name}, Role::note, Layer::front));
+        mark.description = link.label;
+        const Rect area{start.x, start.y - cardLinkHeight / 2, width, cardLinkHeight};
+        mark.add("area", Box{area, 6},
+                 link.isButton ? outlined(Ink::panel, Ink::accent, 1) : filled(Ink::panel));
+        mark.label("label", link.label, area.center(), size::label, Weight::semibold, Ink::accent);
+    }
+
+    double right_;
+    Point at_{cardPadding, cardPadding - 3};
+    double lineHeight_ = 0;
+    double widest_ = 0;
+};
+
+// Where the tail leaves the card, and where it ends.
+std::pair<Point, Point> tailOf(const Rect& card, const Rect& target) {
+    const Point start = nearestIn(card, target.center());
+    const Point edge = nearestIn(target, start);
+    // Most subjects are round, and their corners are empty.
+    const double radius = std::max(target.width, target.height) / 2;
+    const Point round = target.center() + unit(start - target.center()) * radius;
+    const bool isSquare = std::abs(target.width - target.height) < radius / 3;
+    return {start, isSquare && contains(target, round) ? round : edge};
+}
+
+void addTail(Mark& mark, const Rect& card, const Rect& target, Ink ink) {
+    constexpr double halfBase = 7;
+    constexpr double longestWedge = 110;
+    auto [start, end] = tailOf(card, target);
+    if (distance(start, end) < halfBase) return;
+    end = end + unit(start - end) * 4;
+    if (distance(start, end) > longestWedge)
+        return void(mark.add("tail", segment(start, end), stroked(ink, 1.5)));
+    const bool isBeside = std::abs(end.x - start.x) > std::abs(end.y - start.y);
+    const Rect straight = grown(card, -(halfBase + 10));
+    const Point base = isBeside ? Point{start.x, nearestIn(straight, start).y}
+                                : Point{nearestIn(straight, start).x, start.y};
+    const Point along = isBeside ? Point{0, halfBase} : Point{halfBase, 0};
+    const Point inward = unit(isBeside ? Point{base.x - end.x, 0} : Point{0, base.y - end.y}) * 2;
+    mark.add(
+        "tail-fill",
+        polygon({base - along + inward, base - along, end, base + along, base + along + inward}),
+        filled(Ink::panel));
+    mark.add("tail", Path().moveTo(base - along).lineTo(end).lineTo(base + along),
+             stroked(ink, 1.5));
+}
+
+double crossingCost(const Coverage& taken, Point start, Point end) {
+    constexpr double clearance = 12;  // from the subject itself
+    constexpr double share = 0.02;
+    const double length = distance(start, end) - clearance;
+    double cost = 0;
+    for (int i = 0; i * Coverage::cellSize < length; ++i)
+        cost += taken.costOf(around(start + unit(end - start) * (i * Coverage::cellSize), {0, 0}));
+    return cost * share;
+}
+
+}  // namespace
+
+double cueStripHeight(Size size) {
+    constexpr double widthForTwoLines = 800;
+    const int lines = size.width < narrowestWideFigure ? 4 : size.width < widthForTwoLines ? 3 : 2;
+    return lines * cardTextSize(size) * cardLeading + 2 * (cardPadding + cardMargin);
+}
+
+const Mark* subjectOf(const Figure& figure, const CueCard& card) {
+    for (const std::string& item : card.subjects)
+        if (const Mark* mark = findItem(figure, item)) return mark;
+    const Mark* named = nullptr;
+    wordsOfCard(figure, card, &named);
+    return named;
+}
+
+Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time) {
+    constexpr double idealGap = 26;
+    constexpr double farGap = 95;
+    constexpr double idealWidth = 270;
+    const Rect area = grown(Rect{0, 0, figure.size.width, figure.size.height}, -cardMargin);
+    const std::vector<CardWord> words = wordsOfCard(figure, card);
+    const double size = cardTextSize(figure.size);
+    const Mark* subject = subjectOf(figure, card);
+    const bool isNarrow = figure.size.width < narrowestWideFigure;
+    // Without a subject, and on a phone, it sits below the diagram.
+    if (isNarrow || (!subject && card.reason.empty())) {
+        const Size wide = CardLayout(card, words, size, area.width).size();
+        const double width = isNarrow ? area.width : wide.width;
+        const double top = std::min(area.bottom() - wide.height,
+                                    area.bottom() - cueStripHeight(figure.size) + 2 * cardMargin);
+        if (top >= figure.size.height - cueStripHeight(figure.size) || isNarrow)
+            return {area.center().x - width / 2, top, width, wide.height};
+    }
+    const Rect target =
+        subject ? targetOf(*subject, time) : around({area.center().x, area.bottom()}, {});
+    const Coverage taken(figure, time);
+    Rect best;
+    double lowest = std::numeric_limits<double>::infinity();
+    for (const double width : {idealWidth, 210.0, 340.0, 170.0, 460.0, 640.0, area.width}) {
+        const Size box = CardLayout(card, words, size, std::min(width, area.width)).size();
+        const auto rows = static_cast<int>((area.height - box.height) / Coverage::cellSize);
+        const auto columns = static_cast<int>((area.width - box.width) / Coverage::cellSize);
+        const double shapeCost =
+            12 * std::abs(std::log(width / idealWidth)) * (width < 200 ? 4 : 2);
+        for (int row = 0; row <= std::max(rows, 0); ++row) {
+            for (int column = 0; column <= std::max(columns, 0); ++column) {
+                const Rect rect{area.x + column * Coverage::cellSize,
+                                area.bottom() - box.height - row * Coverage::cellSize, box.width,
+                                box.height};
+                double cost = shapeCost + taken.costOf(grown(rect, 3));
+                if (cost >= lowest) continue;
+                const auto [start, end] = tailOf(rect, target);
+                const double gap = distance(start, end);
+                cost += std::abs(gap - idealGap) + 2 * std::max(0.0, gap - farGap) +
+                        distance(rect.center(), target.center()) / 20;
+                if (cost >= lowest || (cost += crossingCost(taken, start, end)) >= lowest) continue;
+                lowest = cost;
+                best = rect;
+            }
+        }
+    }
+    return best;
+}
+
+void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing::Time time) {
+    constexpr double roundingSlack = 0.01;
+    const CardLayout layout(card, wordsOfCard(figure, card), cardTextSize(figure.size),
+                            place.width + roundingSlack);
+    const Mark* subject = subjectOf(figure, card);
+    Mark box = markAt({cueCardId, "box"}, Role::decoration, Layer::front);
+    box.add("box", Box{place, 10}, outlined(Ink::panel, card.ink, 1.5));
+    if (subject) {
+        const Rect target = targetOf(*subject, time);
+        // Below a phone's diagram, a line would cross other nodes. The highlight is enough.
+        const bool isFar = figure.size.width < narrowestWideFigure &&
+                           place.y - target.bottom() > 2 * cardLinkHeight;
+        if (!isFar) addTail(box, place, target, card.ink);
+        addHighlight(figure, std::string(subject->id.key()));
+    }
+    figure.marks.push_back(std::move(box));
+    Mark& text = figure.marks.emplace_back(layout.text);
+    text.id = cueCardId;
+    text.role = Role::note;
+    text.layer = Layer::front;
+    text.place = place.corner();
+    for (const Mark& link : layout.links)
+        figure.marks.emplace_back(link).place = place.corner();
+}
+
+}  // namespace lockstep::figures

@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/playback/cue_scheduler.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "base/decimal.h"
+#include "kernel/network_events.h"
+#include "session/playback/cue_words.h"
+
+namespace lockstep::session {
+namespace {
+
+// After so many steps without a cue, everything is news again.
+constexpr Step quietSteps = 300;
+
+// The indexes of the notes that the current branch passes.
+std::vector<std::size_t> notesOnPath(const Timeline& timeline, const PlacedNotes& notes) {
+    const std::vector<BranchInfo> branches = timeline.branches();
+    std::map<int, std::pair<Step, Time>> ends{{timeline.branch(), {~Step(), Time::max()}}};
+    for (int at = timeline.branch(); at > 0;) {
+        const BranchInfo& branch = branches[static_cast<std::size_t>(at)];
+        ends[branch.parent] = std::min(ends[at], {branch.fork, branch.forkTime});
+        at = branch.parent;
+    }
+    std::vector<std::size_t> found;
+    for (std::size_t i = 0; i < notes.size(); ++i) {
+        const auto end = ends.find(notes[i].branch);
+        if (end != ends.end() && std::pair(notes[i].step, notes[i].note.time) <= end->second)
+            found.push_back(i);
+    }
+    std::ranges::stable_sort(found, {}, [&](std::size_t i) { return notes[i].step; });
+    return found;
+}
+
+script::FactList watchedFacts(const lesson::Sandbox::Answer& spec, const AnyWorld& world) {
+    if (spec.watched.name.empty()) return {};
+    return script::readFacts(
+        [&](const Glob& glob, const FactSink& sink) { world.visitFacts(glob, sink); },
+        Glob(spec.watched.name));
+}
+
+// {name} is the part of the fact's name that its pattern leaves open. Empty if nothing has changed.
+EventFields largestChange(const lesson::Sandbox::Answer& spec, const script::FactList& before,
+                          const AnyWorld& world) {
+    EventFields fields;
+    double largest = 0;
+    const std::string& pattern = spec.watched.name;
+    const std::size_t star = std::min(pattern.find('*'), pattern.size());
+    for (const auto& [fact, value] : watchedFacts(spec, world)) {
+        const auto old = std::ranges::find(before, fact, &script::FactList::value_type::first);
+        if (old == before.end()) continue;
+        const auto from = parseDouble(old->second);
+        const auto to = parseDouble(value);
+        if (!from || !to || std::abs(*to - *from) <= largest) continue;
+        largest = std::abs(*to - *from);
+        const std::string name = fact.substr(star, fact.size() + 1 - pattern.size());
+        fields = {{"item", name},
+                  {"name", world.setup().label(name)},
+                  {"before", factInSentence(old->second, false, world.setup())},
+                  {"after", factInSentence(value, false, world.setup())},
+                  {"changed", *to < *from ? "fell" : "rose"}};
+    }
+    return fields;
+}
+
+}  // namespace
+
+CueScheduler::CueScheduler(const Timeline& timeline, const lesson::Sandbox& content,
+                           const PlacedNotes& notes, Step origin)
+    : timeline_(timeline),
+      content_(content),
+      notes_(notes),
+      notesAhead_(notesOnPath(timeline, notes)),
+      finder_(timeline.topic().info(), content),
+      step_(origin),
+      world_(timeline.start().clone()) {
+    if (origin > 0) {
+        timeline.visitSteps(origin, origin,
+                            [this](Step, const AnyWorld&, const AnyWorld& after, const Events&) {
+                                world_->assign(after);
+                            });
+    }
+    std::uint32_t violated = 0;
+    for (const Break& found : timeline.breaks()) {
+        const std::uint32_t bit = 1U << found.invariant;
+        if ((std::exchange(violated, violated | bit) & bit) == 0)
+            violations_.emplace(found.step, found);
+    }
+    addNotes();
+}
+
+void CueScheduler::addNotes() {
+    for (; nextNote_ < notesAhead_.size(); ++nextNote_) {
+        const std::size_t index = notesAhead_[nextNote_];
+        if (notes_[index].step > step_) return;
+        cues_.push_back(cueOfNote(notes_, index));
+        isAuthored_ = !cues_.back().options.isAutomatic;
+        wave_ = {};
+        awaited_.reset();
+    }
+    isAuthored_ = false;
+}
+
+bool CueScheduler::readStep() {
+    const std::optional<Due> due = world_->next();
+    std::optional<TimedAction> byClock;
+    if (due) byClock = {due->action, due->time};
+    const std::optional<TimedAction> next =
+        step_ < timeline_.stepCount() ? timeline_.recordedOn(timeline_.branch(), step_ + 1)
+                                      : byClock;
+    if (!next) {
+        addAnswer(true);
+        return false;
+    }
+    events_.clear();
+    sentSoFar_.push_back(world_->messagesSent());
+    world_->setNow(next->time);
+    world_->play(next->action, &events_);
+    ++step_;
+
+    const bool isQuiet = (step_ - (cues_.empty() ? 0 : cues_.back().step)) % quietSteps == 0;
+    if (isQuiet || next != byClock) {
+        told_.clear();
+        finder_.forgetTellings();
+    }
+    const SituationPointer situation = finder_.read(step_, *world_, events_, next == byClock);
+    if (situations_.empty() || situations_.rbegin()->second != situation)
+        situations_.emplace(step_, situation);
+    const bool begins = situation && situation->step == step_ && !situation->isRepeated;
+    if (!isAuthored_)
+        schedule(begins ? situation : nullptr,
+                 next != byClock && next->action.verb != Verb::deliver);
+    addNotes();
+    return true;
+}
+
+void CueScheduler::schedule(const SituationPointer& begun, bool isAction) {
+    const bool isFlying = !wave_.events.empty() && cues_.back().step + 1 == step_ &&
+                          cues_.back().time < wave_.restsAt;
+    if (isFlying) cues_.back().time = std::min(world_->now(), wave_.restsAt);
+    if (addViolation()) return;
+    const bool isTold = isAction   ? addAction(begun)
+                        : awaited_ ? addAnswer(false)
+                                   : addEvents(begun);
+    const bool hasAnswer = isTold && cues_.back().source == Cue::Source::answer;
+    if (begun && !awaited_ && !hasAnswer) {
+        add(cueOfSituation(begun, *world_));
+    } else if (!isTold && isFlying) {
+        letMessagesFly();
+    }
+}
+
+Cue& CueScheduler::add(Cue cue) {
+    cue.branch = timeline_.branch();
+    cue.step = step_;
+    cue.time = world_->now();
+    if (cue.eventStep == 0) cue.eventStep = step_;
+    wave_ = {};
+    return cues_.emplace_back(std::move(cue));
+}
+
+bool CueScheduler::addViolation() {
+    const auto found = violations_.find(step_);
+    if (found == violations_.end()) return false;
+    awaited_.reset();
+    add(cueOfViolation(found->second, timeline_, events_));
+    return true;
+}
+
+bool CueScheduler::addAction(const SituationPointer& begun) {
+    awaited_.reset();
+    const Event* main = mainEvent(events_);
+    if (!main) return false;
+    for (const lesson::Sandbox::Answer& spec : content_.answers) {
+        for (const Event& event : events_) {
+            const auto isThisEvent = [&](const auto& id) { return id.name == event.kind->id; };
+            const Situation answer{&spec, &timeline_.topic().info(), event, step_};
+            if (!awaited_ && std::ranges::any_of(spec.events, isThisEvent) &&
+                answer.meets(spec.begins, *world_))
+                awaited_ = {&spec, answer, world_->now() + spec.wait, watchedFacts(spec, *world_)};
+        }
+    }
+    if (addAnswer(false)) return true;
+    // A situation such as "S1 crashes. The cluster has no leader." tells the action too.
+    const std::string label = milestoneText(*main, world_->setup(), content_).label;
+    if (begun && !awaited_ && !label.empty() && begun->headline(*world_).starts_with(label))
+        return false;
+    addEvent(*main, Cue::Source::action);
+    // One of the topic's own actions is told by what it does.
+    cues_.back().answersAction = !awaited_ && !begun && !isSharedEvent(*main->kind);
+    return true;
+}
+
+bool CueScheduler::addAnswer(bool isIdle) {
+    if (!awaited_) return false;
+    const lesson::Sandbox::Answer& spec = *awaited_->spec;
+    const bool isMet = !spec.until.name.empty() && awaited_->situation.meets(spec.until, *world_);
+    if (!isMet && !isIdle && world_->now() < awaited_->deadline) return false;
+    awaited_->situation.measured = largestChange(spec, awaited_->before, *world_);
+    const auto answer = std::make_shared<const Situation>(std::move(awaited_->situation));
+    awaited_.reset();
+    const bool isLate = !spec.until.name.empty() && !isMet;
+    Cue cue = cueOfSituation(answer, *world_, isLate ? &spec.otherwise : nullptr);
+    if (cue.sentence.empty() || !answer->meets(spec.lasts, *world_)) return false;
+    cue.source = Cue::Source::answer;
+    cue.situation = nullptr;
+    if (isLate) {
+        cue.reason.clear();
+        cue.ink = drawing::Ink::text;
+    }
+    add(std::move(cue));
+    return true;
+}
+
+Step CueScheduler::senderOf(const Event& event) const {
+    if (event.cause == 0) return step_;
+    return step_ -
+           static_cast<Step>(sentSoFar_.end() - std::ranges::lower_bound(sentSoFar_, event.cause));
+}
+
+// Parallel messages are one cue, and so are several actions of a kind at the same instant.
+bool CueScheduler::joinsLastCue(const Event& event, Cue::Source source) const {
+    if (wave_.events.empty() || wave_.events.front().kind != event.kind ||
+        cues_.back().source != source || step_ - wave_.began >= cueSettlingSteps)
+        return false;
+    if (source == Cue::Source::event) return wave_.origin == senderOf(event);
+    return cues_.back().step + 1 == step_ && timeline_.timeAt(step_ - 1) == world_->now();
+}
+
+bool CueScheduler::isWorthTelling(const Event& event) {
+    using enum lesson::Sandbox::EventEntry::Telling;
+    auto entry = told_.find(event.kind);
+    if (entry == told_.end())
+        entry = told_.emplace(event.kind, Told{tellingOf(*event.kind, content_)}).first;
+    const Told& told = entry->second;
+    // It is no surprise that a crashed or unreachable server receives nothing.
+    const bool isChance = event.kind == &network::lost && world_->up(event.server("to")) &&
+                          world_->reaches(event.server("from"), event.server("to"));
+    if (!event.sentence.flaw && !isChance && told.telling != always &&
+        (told.telling == never || !isDecisionEvent(event)))
+        return false;
+    const bool isNews =
+        told.times < maxTellings && (told.times == 0 || told.wave != senderOf(event));
+    return (isNews || joinsLastCue(event, Cue::Source::event)) &&
+           isTrueIn(*world_, event, content_);
+}
+
+bool CueScheduler::addEvents(const SituationPointer& begun) {
+    Events worthy;
+    for (const Event& event : events_)
+        if (isWorthTelling(event)) worthy.push_back(event);
+    if (std::ranges::any_of(worthy, isDecisionEvent))
+        std::erase_if(worthy, [](const Event& one) { return one.kind == &network::lost; });
+    const Event* main = mainEvent(worthy);
+    // A situation replaces the event that begins it, unless it is what follows from a milestone.
+    if (!main || (begun && !(begun->lasts() && main->kind->weight == Weight::milestone)))
+        return false;
+    const auto isEarlierDecision = [&](const Event& other) {
+        return &other < main && other.kind != main->kind && other.kind->weight == Weight::milestone;
+    };
+    if (const auto first = std::find_if(worthy.rbegin(), worthy.rend(), isEarlierDecision);
+        first != worthy.rend()) {
+        addEvent(*first, Cue::Source::event);
+        cues_.back().isFirstOfTwo = cues_.back().isBeforeSending = true;
+    }
+    addEvent(*main, Cue::Source::event);
+    return true;
+}
+
+void CueScheduler::addEvent(const Event& event, Cue::Source source) {
+    Wave wave{{}, senderOf(event), step_};
+    if (joinsLastCue(event, source)) {
+        wave = std::move(wave_);
+        cues_.pop_back();
+        std::erase_if(wave.events,
+                      [this](const Event& one) { return !isTrueIn(*world_, one, content_); });
+    } else if (const auto told = told_.find(event.kind); told != told_.end()) {
+        ++told->second.times;
+        told->second.wave = wave.origin;
+    }
+    Events related = wave.events;
+    related.insert(related.end(), events_.begin(), events_.end());
+    wave.events.push_back(event);
+    Cue cue = cueOfEvent(event, related, *world_, content_);
+    cue.source = source;
+
+    // A milestone that a message has decided is about that message, not about those that follow.
+    const bool sends = wordingOf(event, content_).sends || event.cause == 0 ||
+                       event.kind->weight != Weight::milestone;
+    cue.isBeforeSending = !sends && world_->messagesSent() > sentSoFar_.back();
+    Duration flight = Duration::max();
+    world_->visitMessages([&](const MessageView& message) {
+        if (sends && message.id > sentSoFar_.back())
+            flight = std::min(flight, message.due - world_->now());
+    });
+    wave.restsAt = world_->now() + (flight == Duration::max() ? Duration() : flight / 2);
+    add(std::move(cue));
+    wave_ = std::move(wave);
+}
+
+// The last cue comes to rest when its messages are halfway, if its sentence is still true then.
+void CueScheduler::letMessagesFly() {
+    const auto isTrue = [this](const Event& one) { return isTrueIn(*world_, one, content_); };
+    if (world_->now() < wave_.restsAt && step_ - wave_.began < cueSettlingSteps &&
+        std::ranges::all_of(wave_.events, isTrue))
+        cues_.back().step = step_;
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/playback/cue_table.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kernel/short_text.h"
+
+namespace lockstep::session {
+
+std::vector<Cue> compileCues(const Timeline& timeline, const lesson::Sandbox& content,
+                             const PlacedNotes& notes, Step first, Step last) {
+    CueTable table(timeline, content, notes);
+    const std::span<const Cue> cues = table.between(first, last);
+    return {cues.begin(), cues.end()};
+}
+
+std::string cueTableText(std::span<const Cue> cues) {
+    constexpr const char* sources[] = {"step",   "event",     "action", "situation",
+                                       "answer", "violation", "note"};
+    constexpr const char* row = "{:>6}  {:>9}  {:<9}  {:<10}  {}\n";
+    std::string text = fmt::format(row, "Step", "Time", "Source", "Subject", "Sentence");
+    for (const Cue& cue : cues) {
+        text += fmt::format(row, cue.step, toShortText(cue.time),
+                            sources[static_cast<std::size_t>(cue.source)],
+                            cue.subjects.empty() ? "-" : cue.subjects.front(), cue.plainSentence());
+    }
+    return text;
+}
+
+CueTable::CueTable(const Timeline& timeline)
+    : CueTable(timeline, lesson::builtInSandbox(timeline.topic().info().id), notesOf(timeline)) {}
+
+void CueTable::startNear(Step step) {
+    constexpr Step lookBack = 5000;
+    const Step recorded = std::min(step, timeline_.stepCount());
+    const std::tuple version(timeline_.branch(), timeline_.revision(),
+                             timeline_.manualStepsOn(timeline_.branch()).size());
+    // A violation is found only when its step is recorded.
+    const bool isCurrent = version == version_ && (timeline_.brokenSoFar() & ~violated_) == 0;
+    if (scheduler_ && isCurrent && (origin_ == 0 || step > origin_) &&
+        recorded <= scheduler_->step() + lookBack)
+        return;
+    version_ = version;
+    violated_ = 0;
+    for (const Break& found : timeline_.breaks())
+        violated_ |= 1U << found.invariant;
+    origin_ = recorded > lookBack ? recorded - lookBack : 0;
+    scheduler_.emplace(timeline_, content_, notes_, origin_);
+}
+
+std::span<const Cue> CueTable::known(Step first, Step last) const {
+    const std::vector<Cue>& all = scheduler_->cues();
+    const auto begin = std::ranges::lower_bound(all, first, {}, &Cue::step);
+    return {begin, std::ranges::upper_bound(begin, all.end(), last, {}, &Cue::step)};
+}
+
+std::span<const Cue> CueTable::between(Step first, Step last) {
+    startNear(first);
+    while (scheduler_->step() < last + cueSettlingSteps && scheduler_->readStep()) {
+    }
+    return known(first, last);
+}
+
+std::span<const Cue> CueTable::ahead(Step first) {
+    constexpr Step horizon = 400;
+    constexpr Step horizonWhileWaiting = 20'000;
+    startNear(first);
+    while (true) {
+        const std::span<const Cue> later = known(first + 1, ~Step());
+        if (!later.empty()) return between(first, later.front().step + cueSettlingSteps);
+        const Step limit = first + (scheduler_->isWaiting() ? horizonWhileWaiting : horizon);
+        if (scheduler_->step() >= limit || !scheduler_->readStep()) return known(first, limit);
+    }
+}
+
+SituationPointer CueTable::situationAt(Step step) {
+    startNear(step);
+    while (scheduler_->step() < step && scheduler_->readStep()) {
+    }
+    const auto later = scheduler_->situations().upper_bound(step);
+    if (later == scheduler_->situations().begin() || step > scheduler_->step()) return nullptr;
+    return std::prev(later)->second;
+}
+
+SituationPointer CueTable::situationBeginningAt(Step step) {
+    const SituationPointer situation = situationAt(step);
+    return situation && situation->step == step ? situation : nullptr;
+}
+
+std::vector<Cue> stopsBetween(CueTable& table, Step after, Step before, bool areTold) {
+    constexpr std::ptrdiff_t maxSilentStops = 4;
+    if (after + 1 >= before) return {};
+    const std::span<const Cue> all = table.between(after + 1, before - 1);
+    std::vector<Cue> stops;
+    std::ranges::copy_if(all, std::back_inserter(stops), [&](const Cue& cue) {
+        return cue.eventStep > after && (areTold || !cue.isFirstOfTwo);
+    });
+    if (!areTold)
+        stops.erase(stops.begin(), stops.end() - std::min(maxSilentStops, std::ssize(stops)));
+    return stops;
+}
+
+}  // namespace lockstep::session

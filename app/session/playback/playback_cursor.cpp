@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Which cue is on screen, where Next and Back lead, and the replay of a cue's causes.
+#include <algorithm>
+#include <utility>
+
+#include "kernel/step_trace.h"
+#include "session/playback/cue_table.h"
+#include "session/playback/cue_words.h"
+#include "session/playback/failure_causes.h"
+#include "session/playback/playback.h"
+
+namespace lockstep::session {
+namespace {
+
+bool isSameCue(const Cue& one, const Cue& other) {
+    return one.step == other.step && one.sentence == other.sentence;
+}
+
+// The position of the first cue after the picture on screen. `shown` may be null.
+std::size_t countReached(std::span<const Cue> cues, const Cue* shown, Step step, Time time) {
+    const auto isShown = [&](const Cue& one) { return shown && isSameCue(one, *shown); };
+    const auto isAhead = [&](const Cue& one) {
+        return std::pair(one.step, one.time) > std::pair(step, time);
+    };
+    const auto own = std::ranges::find_if(cues, isShown);
+    return static_cast<std::size_t>(
+        (own == cues.end() ? std::ranges::find_if(cues, isAhead) : own + 1) - cues.begin());
+}
+
+}  // namespace
+
+const Cue* Playback::cue() const {
+    if (!cue_ && run_.hasTimeline() && !leg_ && !clock_.isMoving()) cue_ = cueHere();
+    return cue_ ? &*cue_ : nullptr;
+}
+
+// Someone who steps wants to read about that step. After a jump, the situation says more.
+Cue Playback::cueHere() const {
+    CueTable& table = run_.cues();
+    const Step step = timeline().step();
+    const std::span<const Cue> cues = table.between(step, step);
+    for (auto cue = cues.rbegin(); cue != cues.rend(); ++cue)
+        if (cue->time == run_.shownTime()) return *cue;
+    Cue cue = cueOfStep(timeline(), table.content());
+    const Event* event = mainEvent(timeline().events());
+    if (lastMove_ == Move::step || cue.source != Cue::Source::step ||
+        (event && isDecisionEvent(*event)))
+        return cue;
+    const SituationPointer situation = table.situationAt(step);
+    if (!situation || !situation->holds(timeline().world())) return cue;
+    Cue told = cueOfSituation(situation, timeline().world());
+    std::tie(told.branch, told.step, told.time) = std::tie(cue.branch, cue.step, cue.time);
+    return told.sentence.empty() ? cue : told;
+}
+
+// A stop without words. Requires a next step.
+Cue Playback::cueAfterSeconds(double seconds) const {
+    constexpr Step maxSteps = 2000;
+    const Time end = run_.shownTime() + std::chrono::duration_cast<Duration>(
+                                            std::chrono::duration<double>(seconds * pace().speed));
+    StepTrace trace(timeline(), timeline().step());
+    while (trace.extend() && trace.steps().back().time < end &&
+           trace.last() < trace.first() + maxSteps) {
+    }
+    return {Cue::Source::step, timeline().branch(), trace.last(), trace.steps().back().time};
+}
+
+std::optional<Cue> Playback::nextCue() const {
+    constexpr double fillerSeconds = 2;
+    CueTable& table = run_.cues();
+    const Cue* shown = cue();
+    if (shown && shown->source == Cue::Source::note && !shown->options.isAutomatic &&
+        shown->noteIndex + 1 < table.notes().size())
+        return cueOfNote(table.notes(), shown->noteIndex + 1);
+    const std::span<const Cue> cues = table.ahead(timeline().step());
+    const std::size_t reached = countReached(cues, shown, timeline().step(), run_.shownTime());
+    if (reached < cues.size()) return cues[reached];
+    if (!run_.canStep()) return std::nullopt;
+    return cueAfterSeconds(fillerSeconds);
+}
+
+std::optional<Cue> Playback::previousCue() const {
+    constexpr Step searchedSteps = 2000;
+    CueTable& table = run_.cues();
+    const PlacedNotes& notes = table.notes();
+    const Cue* shown = cue();
+    if (shown && shown->source == Cue::Source::note) {
+        if (shown->noteIndex == 0) return std::nullopt;
+        if (!notes[shown->noteIndex - 1].note.options.isAutomatic)
+            return cueOfNote(notes, shown->noteIndex - 1);
+    }
+    const Step step = timeline().step();
+    const std::span<const Cue> cues = table.between(step - std::min(step, searchedSteps), step);
+    std::size_t reached = countReached(cues, shown, step, run_.shownTime());
+    // A steady cue may have been running since an earlier step.
+    if (shown && reached > 0 && cues[reached - 1].sentence == shown->sentence) --reached;
+    if (reached == 0) {
+        if (step == 0) return std::nullopt;
+        return Cue{Cue::Source::step, timeline().branch(), 0, Time()};
+    }
+    const Cue& found = cues[reached - 1];
+    // Before the user's first action, the run is the scenario again.
+    const BranchInfo own = timeline().branches()[static_cast<std::size_t>(timeline().branch())];
+    const auto isOn = [&](int branch) {
+        return std::ranges::count(notes, branch, &PlacedNote::branch) > 0;
+    };
+    if (found.step > own.fork || isOn(timeline().branch()) || !isOn(own.parent)) return found;
+    const auto last = std::find_if(notes.rbegin(), notes.rend(), [&](const PlacedNote& note) {
+        return note.branch == own.parent && note.step <= own.fork;
+    });
+    Cue earlier = last == notes.rend() || last->note.options.isAutomatic
+                      ? found
+                      : cueOfNote(notes, static_cast<std::size_t>(notes.rend() - last) - 1);
+    earlier.branch = own.parent;
+    return earlier;
+}
+
+void Playback::next() {
+    if (!run_.hasTimeline()) return;
+    isSuspended_ = false;
+    if (leg_ && !cue_ && leg_->destination.source != Cue::Source::step) {
+        clock_.clear();
+        return arrive(std::move(leg_->destination));
+    }
+    if (isOnRoute()) return moveOn();
+    if (run_.holdsBack()) return;
+    if (!leg_ && !nextCue()) return void(run_.checkCanStep());
+    mode_ = std::max(mode_, Mode::advancing);
+    moveOn();
+}
+
+void Playback::back() {
+    if (!run_.hasTimeline()) return;
+    if (const std::optional<Cue> earlier = previousCue()) jumpTo(*earlier);
+}
+
+void Playback::answerAction() {
+    // An action whose effect takes longer is told by itself.
+    constexpr Step maxSteps = 150;
+    if (mode_ == Mode::paused) return;
+    const Step step = timeline().step();
+    const std::span<const Cue> cues = run_.cues().ahead(step);
+    const auto own = std::ranges::find(cues, step, &Cue::eventStep);
+    auto answer = std::find_if(
+        own == cues.end() ? cues.begin() : own, cues.end(),
+        [](const Cue& one) { return one.source != Cue::Source::action || one.answersAction; });
+    const bool isKnown = answer != cues.end() && answer->source != Cue::Source::note &&
+                         (answer->source == Cue::Source::answer || answer->step <= step + maxSteps);
+    if (!isKnown) answer = own;
+    mode_ = std::max(mode_, Mode::advancing);
+    startLeg(answer == cues.end() ? cueOfStep(timeline(), run_.cues().content()) : *answer);
+}
+
+// Doing what the scenario offers is the same as choosing Next.
+bool Playback::takesOfferedAction(const Action& action) {
+    const Cue* shown = cue_ ? &*cue_ : nullptr;
+    if (!shown || shown->options.offer.empty()) return false;
+    const std::span<const Step> actions = timeline().manualStepsOn(timeline().branch());
+    const auto offered = std::ranges::upper_bound(actions, timeline().step());
+    if (offered == actions.end() || timeline().actionAt(*offered) != action) return false;
+    next();
+    return true;
+}
+
+CausalChain Playback::causesOfCue() const {
+    const Cue* shown = cue();
+    if (!shown || !shown->event || shown->eventStep == 0) return {};
+    return causesOf(timeline(), shown->eventStep, causeRulesOf(timeline().topic().info()));
+}
+
+bool Playback::hasCauses() const {
+    return cue() && (isAboutFailures(*cue(), timeline()) || causesOfCue().steps.size() > 1);
+}
+
+void Playback::replayCauses() {
+    if (!hasCauses()) return run_.tell("No earlier step led to this one.");
+    Cue last = *cue();
+    FailureCauses causes;
+    if (isAboutFailures(last, timeline()))
+        causes = causesOfFailure(timeline(), animation().followed, run_.cues());
+    if (causes.chain.steps.empty()) causes.chain = causesOfCue();
+    if (causes.chain.steps.empty()) return;
+    if (!causes.token.empty()) clock_.follow(causes.token);
+    std::deque<Cue> stops;
+    for (const Step step : causes.chain.steps) {
+        stops.push_back({Cue::Source::step, last.branch, step, timeline().timeAt(step)});
+        stops.back().eventStep = step;
+    }
+    if (causes.token.empty()) stops.back() = std::move(last);
+    pause();
+    explanation_ = std::move(causes.chain);
+    startRoute(std::move(stops));
+}
+
+}  // namespace lockstep::session

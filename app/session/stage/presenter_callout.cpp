@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the callout says, and what its links do.
+#include <algorithm>
+
+#include "base/message.h"
+#include "session/run/simulation.h"
+#include "session/sandbox/current_rule.h"
+#include "session/stage/presenter.h"
+
+namespace lockstep::session {
+namespace {
+
+void addLink(figures::CueCard& card, figures::Controls& controls, figures::CueCard::Link link,
+             std::function<void()> follow) {
+    figures::Control& control = controls[{figures::cueCardId, link.name}];
+    control.isButton = true;
+    control.click = [follow = std::move(follow)](drawing::Point) {
+        follow();
+        return figures::Response();
+    };
+    card.links.push_back(std::move(link));
+}
+
+// The first flaw that would break this line and is still off.
+std::optional<std::size_t> flawOfLine(const lesson::Sandbox::Rule& rule, const std::string& text,
+                                      const Timeline& timeline) {
+    const std::vector<FlawSpec>& flaws = timeline.topic().info().flaws;
+    const auto line = std::ranges::find(rule.lines, text, &lesson::Sandbox::Line::text);
+    // A condition's flaw is on the line above the one that it guards.
+    for (auto at = std::make_reverse_iterator(line + 1); at != rule.lines.rend(); ++at) {
+        for (std::size_t flaw = 0; flaw < flaws.size(); ++flaw) {
+            const auto isThisFlaw = [&](const auto& one) { return one.name == flaws[flaw].name; };
+            if (std::ranges::any_of(at->flaws, isThisFlaw) && !timeline.world().flaws().has(flaw))
+                return flaw;
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+figures::CueCard cardOf(const Cue& cue, const Setup& setup) {
+    constexpr std::size_t maxNamedNodes = 64;
+    figures::CueCard card{cue.sentence, cue.subjects, cue.ink};
+    if (cue.options.startsOver) card.heading = "Starting over";
+    for (std::size_t i = 0; i < std::min(setup.serverCount(), maxNamedNodes); ++i) {
+        const ServerId id{static_cast<std::uint16_t>(i)};
+        card.nodes.emplace_back(setup.label(id), setup.name(id));
+    }
+    return card;
+}
+
+bool Presenter::isWhyOpen() const {
+    const Cue* shown = cue();
+    return shown && whyOpenAt_ == CueKey(shown->branch, shown->step, shown->sentence);
+}
+
+void Presenter::toggleWhy() {
+    const Cue* shown = cue();
+    if (!shown) return;
+    const CueKey key(shown->branch, shown->step, shown->sentence);
+    whyOpenAt_ = isWhyOpen() ? std::nullopt : std::optional(key);
+    // Play would take the reason away before it has been read.
+    if (whyOpenAt_) simulation_.playback.pause();
+    changed.notify();
+}
+
+void Presenter::addWhy(figures::CueCard& card, const Cue& shown, figures::Controls& controls) {
+    const Timeline& timeline = simulation_.run.timeline();
+    const RuleView rule = currentRule(simulation_);
+    const auto line = std::ranges::find(rule.lines, true, &RuleView::Line::isHighlighted);
+    const bool hasRule = line != rule.lines.end();
+    card.reason = shown.reason.empty() && hasRule ? rule.reason : shown.reason;
+    if (simulation_.playback.hasCauses()) {
+        addLink(card, controls, {"causes", "Replay how we got here"},
+                [this] { simulation_.playback.replayCauses(); });
+    }
+    std::string lesson = timeline.topic().info().id;
+    if (hasRule) {
+        const lesson::Sandbox::Rule& spec = simulation_.sandbox.content().rules[rule.index];
+        card.rule = line->text.substr(line->text.find_first_not_of(' '));
+        if (!spec.lesson.name.empty()) lesson = spec.lesson.name;
+        if (const auto flaw = flawOfLine(spec, line->text, timeline)) {
+            addLink(card, controls, {"flaw", "Break this rule"},
+                    [this, flaw] { simulation_.run.tell(simulation_.sandbox.toggleFlaw(*flaw)); });
+        }
+    }
+    addLink(card, controls, {"lesson", "Open the lesson"},
+            [this, lesson] { lessonRequested.notify(lesson); });
+}
+
+figures::CueCard Presenter::card(const Cue& shown, figures::Controls* controls) {
+    figures::CueCard card = cardOf(shown, simulation_.run.timeline().setup());
+    figures::Controls unused;
+    if (isWhyOpen()) addWhy(card, shown, controls ? *controls : unused);
+    if (!controls) {
+        card.links.clear();
+        return card;
+    }
+    if (const std::vector<std::string>& experiment = shown.options.experiment;
+        !experiment.empty()) {
+        const std::string label = text::message("Try: {label}", {{"label", experiment.front()}});
+        addLink(card, *controls, {"try", label, true}, [this, experiment] {
+            simulation_.run.tell(simulation_.sandbox.tryActions(std::span(experiment).subspan(1)));
+        });
+    }
+    if (isWhyOpen() || !shown.reason.empty() || shown.event) {
+        addLink(card, *controls, {"why", isWhyOpen() ? "Close" : "Why?"}, [this] { toggleWhy(); });
+    }
+    return card;
+}
+
+void Presenter::addCard(drawing::Figure& figure, figures::Controls* controls) {
+    const Cue* shown = cue();
+    if (!shown) return placed_.reset();
+    const figures::CueCard content = card(*shown, controls);
+    const drawing::Time time = simulation_.run.shownTime().count();
+    const CueKey key(shown->branch, shown->step, shown->sentence);
+    if (!placed_ || placed_->cue != key || placed_->size != figure.size ||
+        placed_->isOpen != isWhyOpen())
+        placed_ = {key, figure.size, isWhyOpen(), placeCueCard(figure, content, time)};
+    addCueCard(figure, content, placed_->place, time);
+    figure.title = shown->plainSentence();
+}
+
+}  // namespace lockstep::session

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/stage/stage_bar.h"
+
+#include <algorithm>
+
+#include "base/message.h"
+#include "session/playback/cue_table.h"
+
+namespace lockstep::session {
+namespace {
+
+// A scenario's cues, or those near the current step of any other run.
+std::vector<Cue> cuesInProgress(const Simulation& simulation) {
+    constexpr Step nearbySteps = 2000;
+    CueTable& table = simulation.run.cues();
+    const Timeline& timeline = simulation.run.timeline();
+    const PlacedNotes& notes = table.notes();
+    const bool isScenario = simulation.sandbox.followsScenario() && !notes.empty();
+    const auto isAutomatic = [](const PlacedNote& one) { return one.note.options.isAutomatic; };
+    std::vector<Cue> cues;
+    if (isScenario && std::ranges::none_of(notes, isAutomatic)) {
+        for (std::size_t i = 0; i < notes.size(); ++i)
+            cues.push_back(cueOfNote(notes, i));
+        return cues;
+    }
+    const Step step = timeline.step();
+    const Step last = isScenario ? std::max(step, notes.back().step)
+                                 : std::min(timeline.stepCount(), step + nearbySteps);
+    const std::span<const Cue> found =
+        table.between(isScenario ? 0 : step - std::min(step, nearbySteps), last);
+    return {found.begin(), found.end()};
+}
+
+// Null unless the callout has a scenario's last sentence, and another scenario follows.
+const lesson::Sandbox::Example* followingScenario(const Simulation& simulation) {
+    const Cue* cue = simulation.playback.cue();
+    const std::optional<std::size_t> index = simulation.sandbox.scenario();
+    const auto& scenarios = simulation.sandbox.content().scenarios;
+    const bool isAtEnd = cue && cue->source == Cue::Source::note &&
+                         cue->noteIndex + 1 == simulation.run.cues().notes().size();
+    return isAtEnd && index && *index + 1 < scenarios.size() && simulation.sandbox.followsScenario()
+               ? &scenarios[*index + 1]
+               : nullptr;
+}
+
+}  // namespace
+
+StageBar stageBar(const Simulation& simulation) {
+    const Timeline& timeline = simulation.run.timeline();
+    const Playback& playback = simulation.playback;
+    const Cue* cue = playback.cue();
+    StageBar bar{timeline.topic().info().title, "Your run", "Next"};
+    if (simulation.sandbox.followsScenario()) bar.run = simulation.sandbox.example()->name;
+    if (cue && !cue->options.offer.empty()) bar.nextLabel = cue->options.offer;
+    const lesson::Sandbox::Example* following = followingScenario(simulation);
+    if (following) bar.nextLabel = text::message("Next: {name}", {{"name", following->name}});
+    bar.isPlaying = playback.mode() == Playback::Mode::playing;
+
+    const std::vector<Cue> cues = cuesInProgress(simulation);
+    const auto position =
+        std::tuple(timeline.branch(), timeline.step(), simulation.run.shownTime());
+    for (const Cue& one : cues) {
+        const bool isShown = cue && cue->step == one.step && cue->sentence == one.sentence;
+        if (!isShown && one.branch >= timeline.branch() &&
+            std::tuple(one.branch, one.step, one.time) > position)
+            break;
+        ++bar.reached;
+        if (isShown) break;
+    }
+    bar.cues = cues.size();
+    bar.canGoBack = !cue || playback.previousCue().has_value();
+    bar.canGoOn = !cue || following || bar.reached < bar.cues || simulation.run.canStep();
+    return bar;
+}
+
+void goOn(Simulation& simulation) {
+    if (!followingScenario(simulation)) return simulation.playback.next();
+    simulation.run.tell(simulation.sandbox.openScenario(*simulation.sandbox.scenario() + 1));
+}
+
+void goToCue(Simulation& simulation, std::size_t index) {
+    const std::vector<Cue> cues = cuesInProgress(simulation);
+    if (index < cues.size() && !simulation.run.holdsBack()) simulation.playback.jumpTo(cues[index]);
+}
+
+}  // namespace lockstep::session
