@@ -50,8 +50,15 @@ std::string meetServers(const Action& action, std::string_view line,
     if (isTopicVerb(action.verb)) {
         noteNewcomers(line, introduces(action, topic), newcomers);
     }
-    const std::string absent = simulate::absence(
-        topic, timeline.setup(), action, timeline.world().serverCount());
+    const std::size_t count = timeline.world().serverCount();
+    std::string absent =
+        simulate::absence(topic, timeline.setup(), action, count);
+    // The sentence shows a server's label, but a script uses its name.
+    if (!absent.empty() && !timeline.setup().scenario.labels.empty()) {
+        Scenario unlabeled = timeline.setup().scenario;
+        unlabeled.labels.clear();
+        absent = simulate::absence(topic, Setup(unlabeled), action, count);
+    }
     const bool expected =
         absent.empty() || std::any_of(newcomers.begin(), newcomers.end(),
                                       [&](const std::string& name) {
