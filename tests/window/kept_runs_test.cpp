@@ -10,6 +10,7 @@
 #include <QTimeZone>
 #include <filesystem>
 
+#include "session/run/timed_replay.h"
 #include "support/unprivileged.h"
 #include "window/runs/last_runs.h"
 #include "window/runs/run_files.h"
@@ -421,6 +422,14 @@ TEST_F(AutosaveStoreTest, AFullDiskIsSaidAndTheOlderStateStays) {
     QFile saved(open);
     ASSERT_TRUE(saved.open(QIODevice::ReadOnly));
     EXPECT_TRUE(saved.readAll().contains("crash S1"));
+}
+
+TEST(AutosavedRunText, TheCountIncludesServersThatHaveJoined) {
+    const Catalog catalog = allTopics();
+    const auto replay = session::replayScript("topic ring\nservers a b c\nadd d\nadd e\n", catalog,
+                                              std::chrono::minutes(1));
+    ASSERT_TRUE(replay.timeline);
+    EXPECT_EQ(window::describe(*replay.timeline, {}).servers, 5);
 }
 
 TEST(AutosavedRunText, ARunSaysWhatItIs) {

@@ -7,6 +7,7 @@
 #include <QUrl>
 
 #include "nodes/program.h"
+#include "session/diagram/node_edits.h"
 #include "window/runs/kept_runs.h"
 
 namespace lockstep::window {
@@ -88,7 +89,10 @@ AutosavedRun describe(const Timeline& timeline, const session::RunFile& file) {
     const Scenario& scenario = timeline.setup().scenario;
     run.topic = QString::fromStdString(scenario.topic);
     run.seed = scenario.seed;
-    run.servers = scenario.derivedServers ? 0 : static_cast<int>(scenario.servers.size());
+    // Servers may have joined or left since the start.
+    if (!scenario.derivedServers)
+        run.servers = static_cast<int>(
+            session::currentServers(timeline, lesson::builtInSandbox(scenario.topic)).size());
     run.step = timeline.step();
     run.steps = timeline.stepCount();
     run.hasProgramOutput = nodes::usesOwnProgram(timeline);
