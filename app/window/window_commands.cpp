@@ -138,6 +138,7 @@ void WindowCommands::bindActCommands() {
     DiagramInput& input = workspace_.stage().input();
     bind("setUp", [&input] { input.toggleSetUp(); });
     bind("undo", [this] {
+        parts_.banner.dismissIfSeen();  // it may describe the change that is being undone
         author_.isEditing() && !session_.isSettingUp() ? author_.undo() : session_.diagram().undo();
     });
     bind("redo", [this] {

@@ -309,6 +309,8 @@ export class Store {
         if (reply.hasSaved) this.storage.push(request.call === 'note' || reply.isOnlyDraft);
         if (reply.view) this.view = completeView(reply.view, this.view);
         if (reply.view) this.form = reply.form ?? null;
+        // A notice may describe the change that has just been undone.
+        if (request.call === 'undo') this.tell('');
         if (reply.notice) this.tell(reply.notice);
         for (const report of reply.savedFileReports) this.notices.add(report, 'error');
         for (const update of reply.diagrams) this.diagrams.get(update.slot)?.update(update);
