@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,17 @@ struct Drag {
     drawing::Point from() const { return path.front(); }
     drawing::Point to() const { return path.back(); }
 };
+
+// The obvious thing to do to an item, such as crashing a server.
+struct QuickAction {
+    const char* hint;  // "Click to crash"
+    EditAction action;
+};
+
+inline QuickAction crashOrRestart(ServerId server, bool isUp) {
+    return {isUp ? "Click to crash" : "Click to restart",
+            Action{isUp ? lockstep::Verb::crash : lockstep::Verb::restart, server, {}, 0, 0}};
+}
 
 // The functions may outlive the world and the panel, so they capture values. They are created at
 // every step, so those values should be small.
@@ -53,6 +65,9 @@ struct Control {
     // Called once the drag's edit has been applied. The form opens at the pointer.
     std::function<Form(const Drag&)> afterDrag = {};
     bool isButton = false;  // its mark shows no state, so exported pictures leave it out
+    // A click or a tap does this instead, if the world accepts it. In a lesson, the goal must also
+    // offer it. Enter never does it, so the item's menu or form must have the same action.
+    std::optional<QuickAction> quickAction = {};
 };
 
 struct Controls {

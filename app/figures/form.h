@@ -6,20 +6,22 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "drawing/item_id.h"
+#include "figures/edit_action.h"
 #include "kernel/scenario.h"
 
 namespace lockstep::figures {
 
 // One undo step. It applies completely or not at all.
 struct Edit {
-    // Script lines to play at the current step, such as "crash S1". Not for Set up.
-    std::vector<std::string> actions = {};
+    // These play at the current step. Not for Set up.
+    std::vector<EditAction> actions = {};
     // A change to the script header. Outside Set up, the run is repeated with the new header as far
     // as possible, unless only labels have changed.
     std::function<void(Scenario&)> change = {};
@@ -28,8 +30,9 @@ struct Edit {
     // A change to the parts replays the run's actions. This rewrites each one's script line for the
     // new header, or returns an empty string to drop it.
     std::function<std::string(const std::string&)> rewrite = {};
+    std::optional<Duration> wait = {};  // how long the simulation runs after the actions
 
-    bool isEmpty() const { return actions.empty() && !change; }
+    bool isEmpty() const { return actions.empty() && !change && !wait; }
 };
 
 struct Form;
@@ -118,6 +121,9 @@ struct Form {
 };
 
 inline Response showForm(Form form) { return {{}, std::make_shared<const Form>(std::move(form))}; }
+inline Edit actionEdit(EditAction action, std::string summary = {}) {
+    return {.actions = {std::move(action)}, .summary = std::move(summary)};
+}
 inline Edit rejected(std::string error) { return {{}, {}, {}, std::move(error)}; }
 
 }  // namespace lockstep::figures

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/message.h"
+#include "base/precondition.h"
 #include "base/text.h"
 #include "kernel/characters.h"
 #include "kernel/label.h"
@@ -117,6 +118,21 @@ Edit givenEdit(const std::string& node, const std::string& option, const std::st
 
 Edit settingEdit(const std::string& name, const std::string& value, std::string summary) {
     return {{}, [=](Scenario& s) { setSetting(s, name, value); }, std::move(summary)};
+}
+
+EditAction settingAction(const TopicInfo& topic, const DialInfo& dial, const DialValue& value,
+                         const Setup* setup) {
+    const auto index = static_cast<std::uint32_t>(&dial - topic.dials.data());
+    return {{lockstep::Verb::setDial, {}, {}, index, 0}, {}, toText(dial, value, setup)};
+}
+
+Edit settingActionEdit(const TopicInfo& topic, std::string_view name, const std::string& value) {
+    const auto dial = std::find_if(topic.dials.begin(), topic.dials.end(),
+                                   [&](const DialInfo& one) { return one.name == name; });
+    LOCKSTEP_REQUIRE(dial != topic.dials.end());
+    std::string error;
+    const auto parsed = parseDial(*dial, value, error);
+    return parsed ? actionEdit(settingAction(topic, *dial, *parsed)) : rejected(std::move(error));
 }
 
 std::optional<std::uint32_t> readSize(std::string_view typed) {

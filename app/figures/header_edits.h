@@ -12,8 +12,10 @@
 #include "figures/form.h"
 
 namespace lockstep {
+struct DialInfo;
+struct DialValue;
 struct TopicInfo;
-}
+}  // namespace lockstep
 
 namespace lockstep::figures {
 
@@ -26,6 +28,11 @@ void setSetting(Scenario& scenario, const std::string& name, const std::string& 
 Edit givenEdit(const std::string& node, const std::string& option, const std::string& value,
                std::string summary = {});
 Edit settingEdit(const std::string& name, const std::string& value, std::string summary = {});
+// During a run, a setting is changed by an action. `dial` is an element of `topic.dials`.
+EditAction settingAction(const TopicInfo& topic, const DialInfo& dial, const DialValue& value,
+                         const Setup* setup = nullptr);
+// The same for the value of a form's field.
+Edit settingActionEdit(const TopicInfo& topic, std::string_view name, const std::string& value);
 // Reads a whole number, or a power of two as exercises write it: "2^7", "7 bits" or "m = 7".
 std::optional<std::uint32_t> readSize(std::string_view typed);
 

@@ -163,8 +163,9 @@ QString DiagramInput::requireSelection() {
     QString markId =
         stage_.focusedMark().isEmpty() ? stage_.selection().value(0) : stage_.focusedMark();
     if (markId.isEmpty())
-        session_.tell(tr(
-            "Nothing is selected. Click a server, link or message, or press Tab to select one."));
+        session_.tell(
+            tr("Nothing is selected. Press Tab to select a server or a message, or Ctrl+click a "
+               "server."));
     return markId;
 }
 

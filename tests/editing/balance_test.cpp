@@ -14,7 +14,8 @@ TEST(BalanceEditing, TheDiagramSendsRequestsAndChangesServers) {
     user.click("request/1");
     user.press("Finish");
     EXPECT_EQ(user.fact("finished"), "1");
-    user.click("server/b");
+    user.openMenu("server/b");
+    user.press("Weight, speed and health…");
     user.fill("Weight", "5");
     user.fill("Speed", "0.25×");
     EXPECT_EQ(user.fact("weight.b"), "5");
@@ -28,6 +29,19 @@ TEST(BalanceEditing, TheDiagramSendsRequestsAndChangesServers) {
     user.diagram.closeForm();
     user.click("add-node");
     EXPECT_EQ(user.fact("weight.c"), "1");
+}
+
+TEST(BalanceEditing, TheAlgorithmSitsOnTheBalancer) {
+    Driver user("topic balance\nservers a b\nrequest");
+    EXPECT_EQ(user.textOf("setting/policy"), "Round robin");
+    user.click("setting/policy");
+    user.press("Least connections");
+    EXPECT_EQ(user.fact("dial.policy"), "least-connections");
+    EXPECT_EQ(user.fact("active.a"), "1") << "the run continues";
+    user.diagram.undo();
+    EXPECT_EQ(user.fact("dial.policy"), "round-robin");
+    user.flow.openPage("Lesson", user.run.sharedTimeline());
+    EXPECT_FALSE(user.has("setting/policy"));
 }
 
 TEST(BalanceEditing, WithServiceTimesARequestsMenuStillEndsIt) {

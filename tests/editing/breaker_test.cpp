@@ -10,7 +10,7 @@ namespace {
 
 TEST(BreakerEditing, CallsToAStoppedHostOpenTheBreaker) {
     Driver user("topic breaker\ntrip consecutive 2");
-    user.click("server/dependency");
+    user.openMenu("server/dependency");
     user.fill("Health", "Down");
     user.diagram.closeForm();
     user.click("caller");
@@ -19,6 +19,21 @@ TEST(BreakerEditing, CallsToAStoppedHostOpenTheBreaker) {
     user.click("gate");
     user.press("End the wait now");
     EXPECT_EQ(user.fact("state"), "half-open");
+}
+
+TEST(BreakerEditing, TheTripRuleSitsOnTheBreaker) {
+    Driver user("topic breaker\ntrip consecutive 7\nfail");
+    EXPECT_EQ(user.textOf("setting/trip-rule"), "7 in a row");
+    for (const auto& [label, value] : {std::pair{"Last 10 s", "time-window 10 s"},
+                                       {"Last 10 calls", "count-window 10"},
+                                       {"3 in a row", "consecutive 3"}}) {
+        user.click("setting/trip-rule");
+        user.press(label);
+        EXPECT_EQ(user.fact("dial.trip"), value);
+        EXPECT_EQ(user.textOf("setting/trip-rule"), label);
+    }
+    user.flow.openPage("Lesson", user.run.sharedTimeline());
+    EXPECT_FALSE(user.has("setting/trip-rule"));
 }
 
 TEST(BreakerEditing, TheClockAdvancesBetweenManualCalls) {

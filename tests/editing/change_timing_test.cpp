@@ -93,7 +93,7 @@ TEST(BeforeTheFirstStep, EverySettingAndFlawOfEveryTopicEditsTheStartingState) {
 
 TEST(BeforeTheFirstStep, WeightsAndSpeedsEditTheStartingState) {
     Driver user("topic balance\nservers a b");
-    user.click("server/b");
+    user.diagram.click("server/b");
     user.fill("Weight", "5");
     user.fill("Speed", "3×");
     EXPECT_EQ(user.timeline().stepCount(), 0U);
@@ -170,6 +170,12 @@ TEST(AfterTheFirstStep, ABalancerServerIsUnknownUntilItJoins) {
         EXPECT_NE(user.run.act(line), "") << line;
 }
 
+TEST(AfterTheFirstStep, ARunOpensAgainAfterAServerThatJoinedWasRenamed) {
+    Driver user("topic balance\nservers a b\nadd c\ncrash c");
+    user.run.relabel("c", "Oslo");
+    EXPECT_EQ(Driver(script::writeSession(user.timeline())).fact("digest"), user.fact("digest"));
+}
+
 TEST(AfterTheFirstStep, SetUpCapturesAServerThatHasJoined) {
     Driver user("topic balance\nservers a b\nadd c\nweight c 4");
     user.openSetUp();
@@ -186,12 +192,10 @@ TEST(AfterTheFirstStep, AChordNodeJoinsAndEveryBranchStays) {
     EXPECT_FALSE(isAskedToRestart(user));
     EXPECT_EQ(user.timeline().step(), steps + 1);
     EXPECT_EQ(user.timeline().branches().size(), 2U);
-    ASSERT_EQ(user.sandbox.changeServerCount(user.sandbox.serverCount() + 1), "");
-    EXPECT_EQ(user.timeline().step(), steps + 2);
     EXPECT_EQ(autosaves, 0);
 }
 
-TEST(AfterTheFirstStep, NoTopicChangesItsPastWithoutAsking) {
+TEST(AfterTheFirstStep, NeitherANewNodeNorANewSeedChangesThePastWithoutAsking) {
     for (const std::string& id : allTopicIds()) {
         SCOPED_TRACE(id);
         Driver user("topic " + id);
@@ -208,10 +212,6 @@ TEST(AfterTheFirstStep, NoTopicChangesItsPastWithoutAsking) {
         const auto original = user.run.sharedTimeline();
         if (user.has("add-node")) user.click("add-node");
         user.diagram.closeForm();
-        for (const int more : {1, -2}) {
-            user.sandbox.changeServerCount(user.sandbox.serverCount() + more);
-            user.diagram.closeForm();
-        }
         ASSERT_EQ(user.sandbox.changeSeed("77"), "");
         EXPECT_TRUE(isAskedToRestart(user));
         EXPECT_EQ(past(), before);
@@ -238,6 +238,42 @@ TEST(AfterTheFirstStep, StartingOverNeedsConsentAndKeepsTheOldRun) {
     EXPECT_EQ(script::writeSession(user.timeline()), before);
 }
 
+TEST(AfterTheFirstStep, TheServersSettingStartsOverWithoutAMembershipChange) {
+    Driver user("topic raft\nservers 5\nrun 1 s");
+    const auto original = user.run.sharedTimeline();
+    const std::string before = script::writeSession(*original);
+    for (const int count : {6, 7}) {
+        ASSERT_EQ(user.sandbox.changeServerCount(count), "");
+        EXPECT_FALSE(user.diagram.form());
+        EXPECT_EQ(user.timeline().step(), 0U);
+        EXPECT_EQ(user.timeline().start().serverCount(), static_cast<std::size_t>(count));
+        user.run.advance(std::chrono::seconds(1), 1000);
+    }
+    EXPECT_EQ(user.fact("S7.config"), "S1 S2 S3 S4 S5 S6 S7");
+    user.diagram.undo();
+    user.diagram.undo();
+    EXPECT_EQ(user.run.sharedTimeline(), original);
+    EXPECT_EQ(script::writeSession(user.timeline()), before);
+}
+
+TEST(AfterTheFirstStep, UndoRestoresEveryTopicsRunAfterANewNumberOfServers) {
+    for (const std::string& id : allTopicIds()) {
+        SCOPED_TRACE(id);
+        Driver user("topic " + id);
+        ASSERT_EQ(user.sandbox.openScenario(0), "");
+        user.run.advance(Time::max(), 30);
+        const std::string before = script::writeSession(user.timeline());
+        const int count = user.sandbox.serverCount() + 1;
+        if (user.timeline().setup().scenario.derivedServers ||
+            count > user.timeline().topic().info().mostServers)
+            continue;
+        ASSERT_EQ(user.sandbox.changeServerCount(count), "");
+        EXPECT_EQ(user.timeline().setup().serverCount(), static_cast<std::size_t>(count));
+        user.diagram.undo();
+        EXPECT_EQ(script::writeSession(user.timeline()), before);
+    }
+}
+
 TEST(AfterTheFirstStep, AnImpossibleChangeIsAnErrorAndNotAQuestion) {
     Driver user("topic chord\nservers n1 n56\nstabilize-all");
     EXPECT_NE(user.sandbox.typeSetting(dialNamed(user, "ring-size"), "8"), "");
@@ -245,16 +281,18 @@ TEST(AfterTheFirstStep, AnImpossibleChangeIsAnErrorAndNotAQuestion) {
 }
 
 TEST(ValuesInEffect, ServersFollowsJoinsAndDepartures) {
-    for (const char* script :
-         {"topic ring\nservers a \"New York\" c\nadd d", "topic shard\nadd S4\nrun 60 s"}) {
+    for (const auto& [script, removal] :
+         {std::pair{"topic ring\nservers a \"New York\" c\nadd d", "remove d"},
+          {"topic shard\nadd S4\nrun 60 s", "remove S5"}}) {
         Driver user(script);
         const auto run = user.run.sharedTimeline();
         EXPECT_EQ(user.sandbox.serverCount(), 4);
-        for (const int count : {5, 4}) {
-            ASSERT_EQ(user.sandbox.changeServerCount(count), "");
-            user.run.advance(user.timeline().time() + std::chrono::seconds(60), 100'000);
-            EXPECT_EQ(user.sandbox.serverCount(), count) << script;
-        }
+        user.click("add-node");
+        user.run.advance(user.timeline().time() + std::chrono::seconds(60), 100'000);
+        EXPECT_EQ(user.sandbox.serverCount(), 5) << script;
+        ASSERT_EQ(user.run.act(removal), "");
+        user.run.advance(user.timeline().time() + std::chrono::seconds(60), 100'000);
+        EXPECT_EQ(user.sandbox.serverCount(), 4) << script;
         EXPECT_EQ(user.run.sharedTimeline(), run);
         user.run.goToStart();
         EXPECT_EQ(user.sandbox.serverCount(), 3);
@@ -282,7 +320,7 @@ TEST(ValuesInEffect, AWeightComesWithAnExplanationExactlyWhenItIsIgnored) {
         const std::string header =
             "topic balance\nservers a b\nclients 100\ntable-size 101\npolicy " + policy;
         Driver user(header);
-        user.click("server/a");
+        user.diagram.click("server/a");
         const bool formExplains = !user.diagram.form()->form.details.empty();
         user.fill("Weight", "5");
         ASSERT_EQ(user.run.act("burst 40"), "");

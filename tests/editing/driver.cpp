@@ -79,6 +79,10 @@ drawing::Point Driver::pointOn(const std::string& item) {
 
 void Driver::click(const std::string& item) { clickAt(pointOn(item)); }
 
+std::string Driver::hintOf(const std::string& item) {
+    return diagram.hover(pointOn(item), driverSlop).hint;
+}
+
 void Driver::clickAt(drawing::Point at) {
     figure();
     diagram.press(at, driverSlop);

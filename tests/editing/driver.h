@@ -33,6 +33,7 @@ public:
 
     // --- The pointer. It fails if other marks cover the item completely.
     void click(const std::string& item);
+    std::string hintOf(const std::string& item);
     void clickAt(drawing::Point at);
     void openMenu(const std::string& item);
     void drag(const std::string& item, const std::string& target);

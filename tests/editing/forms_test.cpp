@@ -44,7 +44,9 @@ std::string checkActionForm(const figures::Form& form, const Timeline& run) {
         values.push_back(field.value);
     }
     const figures::Edit edit = form.submit(values, 0);
-    const std::string line = edit.actions.empty() ? edit.error : edit.actions[0];
+    const std::string line = edit.actions.empty() ? edit.error
+                                                  : toText(edit.actions[0].in(run.setup()),
+                                                           run.topic().info(), run.setup());
     EXPECT_TRUE(acceptedAction(line, run)) << line;
     return line;
 }
@@ -121,8 +123,8 @@ int checkGoalForms(const lesson::Goal& goal, const session::FormGuide& guide, Ti
             const auto& form = response.form;
             ++forms;
             if (!form) {
-                const auto& lines = response.edit.actions;
-                EXPECT_TRUE(!lines.empty() && acceptedAction(lines[0], run) == action);
+                const auto& actions = response.edit.actions;
+                EXPECT_TRUE(!actions.empty() && actions[0].in(run.setup()) == action);
                 continue;
             }
             // If every suggestion would fail the goal, the student has to type a value.
@@ -138,7 +140,7 @@ int checkGoalForms(const lesson::Goal& goal, const session::FormGuide& guide, Ti
             }
             const figures::Edit edit =
                 form->submit(session::formValuesFor(*action, run, &*form), 0);
-            EXPECT_TRUE(!edit.isEmpty() && acceptedAction(edit.actions[0], run) == action);
+            EXPECT_TRUE(!edit.isEmpty() && edit.actions[0].in(run.setup()) == action);
         }
         session::replayCommands(line, run, std::chrono::minutes(1));
     }

@@ -48,7 +48,7 @@ TEST(Gestures, AStrayOrCanceledLineDoesNothing) {
 
 TEST(Gestures, AMessageCanBeReadDeliveredDroppedOrPutBack) {
     Driver user("topic raft\nservers 3\ntimeout S1");
-    user.click("packet/1");
+    user.openMenu("packet/1");
     ASSERT_TRUE(user.diagram.form());
     EXPECT_THAT(user.diagram.form()->form.details,
                 ::testing::Contains(::testing::Pair("Term", "1")));
@@ -113,7 +113,7 @@ TEST(Gestures, AddingANodeUsesTheTopicsActionOrAsksToStartOver) {
 TEST(Gestures, PlaybackWaitsForAMenu) {
     Driver user("topic raft");
     user.playback.play();
-    user.click("server/S1");
+    user.openMenu("server/S1");
     EXPECT_FALSE(user.playback.isPlaying());
     user.press("Remove");
     EXPECT_TRUE(user.playback.isPlaying());

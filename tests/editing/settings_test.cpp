@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "driver.h"
+#include "script/action_text.h"
 #include "script/beside.h"
 #include "script/recording.h"
 #include "session/diagram/own_settings.h"
@@ -80,13 +81,30 @@ TEST(Overrides, ARestartKeepsThoseOfRemainingServers) {
     EXPECT_THAT(script::writeHead(changed), HasSubstr("latency S1-S2 1 ms"));
 }
 
+// At step 0, the first change replaces the run, which numbers its texts differently.
+TEST(Overrides, OneEditChangesSeveralStartingValues) {
+    Driver user("topic raft");
+    user.openMenu("server/S2");
+    user.press("Settings…");
+    user.diagram.setField(0, "200");
+    user.diagram.setField(2, "1.5");
+    ASSERT_EQ(user.submit(), "");
+    EXPECT_THAT(user.header(), HasSubstr("election-timeout S2 200..300 ms\ndrift S2 1.5\n"));
+}
+
 TEST(Overrides, TheFormChangesOnlyWhatWasEdited) {
     Driver user("topic raft");
     const auto form = session::serverSettingsForm(user.timeline(), {1}, false);
     ASSERT_TRUE(form);
-    EXPECT_THAT(form->submit({"400", "300", "1"}, 0).actions,
+    const auto linesOf = [&run = user.timeline()](const figures::Edit& edit) {
+        std::vector<std::string> lines;
+        for (const figures::EditAction& action : edit.actions)
+            lines.push_back(toText(action.in(run.setup()), run.topic().info(), run.setup()));
+        return lines;
+    };
+    EXPECT_THAT(linesOf(form->submit({"400", "300", "1"}, 0)),
                 ElementsAre("election-timeout S2 400 ms"));
-    EXPECT_THAT(form->submit({"150", "300", "1.5"}, 2).actions, ElementsAre("drift S2 1.5"));
+    EXPECT_THAT(linesOf(form->submit({"150", "300", "1.5"}, 2)), ElementsAre("drift S2 1.5"));
     EXPECT_FALSE(session::serverSettingsForm(Driver("topic balance").timeline(), {0}, false));
 }
 

@@ -327,7 +327,7 @@ TEST(CompleteSystem, AServerCanJoinDuringAnOverload) {
     session::Simulation simulation(topics());
     simulation.run.adopt(run, {});
     EXPECT_EQ(simulation.sandbox.serverCount(), 4);
-    ASSERT_EQ(simulation.sandbox.changeServerCount(5), "");
+    ASSERT_EQ(simulation.sandbox.act("add S5"), "");
     EXPECT_EQ(simulation.run.sharedTimeline(), run);
     EXPECT_EQ(simulation.sandbox.serverCount(), 5);
 

@@ -324,6 +324,9 @@ TEST_F(Controllers, TheSandboxContinuesAfterAMenuUnlessTheUserPaused) {
     sandbox.openMenu();
     sandbox.closeMenu();
     ASSERT_EQ(sandbox.changeServerCount(3), "");
+    EXPECT_TRUE(simulation.playback.isPlaying());
+    ASSERT_EQ(simulation.run.act("crash S1"), "");
+    ASSERT_EQ(sandbox.changeSeed("77"), "");
     EXPECT_FALSE(simulation.playback.isPlaying()) << "the user is asked whether to start over";
     simulation.diagram.submitForm();
     EXPECT_TRUE(simulation.playback.isPlaying());

@@ -30,7 +30,7 @@ TEST_F(TargetPickerTest, ASlowServerLooksLikeTheOthersAndCanBeRestored) {
         const auto form = session::responseTo(choice.next().offer.value(), run.timeline()).form;
         ASSERT_TRUE(form);
         EXPECT_EQ(form->fields.at(0).value, "10");
-        ASSERT_EQ(run.act(form->submit({"1"}, 0).actions.at(0)), "");
+        ASSERT_EQ(run.act(form->submit({"1"}, 0).actions.at(0).in(run.timeline().setup())), "");
     }
     EXPECT_EQ(run.timeline().world().slowness({1}), 1);
 }
@@ -47,8 +47,9 @@ TEST_F(TargetPickerTest, APartitionLeavesAServerOnEachSide) {
     const auto form = session::responseTo(open(Verb::partition).offer.value(), run.timeline()).form;
     ASSERT_TRUE(form);
     EXPECT_NE(form->submit({"2", "2", "2", "2", "2"}, 0).error, "");
-    EXPECT_EQ(form->submit({"1", "2", "1", "1", "2"}, 0).actions.at(0),
-              "partition S1 S3 S4 | S2 S5");
+    const lockstep::Setup& setup = run.timeline().setup();
+    EXPECT_EQ(form->submit({"1", "2", "1", "1", "2"}, 0).actions.at(0).in(setup),
+              partition({{{0}, {2}, {3}}, {{1}, {4}}}, setup));
 }
 
 TEST_F(TargetPickerTest, ListsTheMessagesInFlight) {

@@ -95,7 +95,7 @@ test('the simulation gets keys only in a "what if", and nothing traps a clicker'
         },
         async () => {
             const { x, y } = await pointOf(server(page, 'S1').first());
-            await page.mouse.click(x, y);
+            await page.mouse.click(x, y, { button: 'right' });
             await expect(page.getByRole('dialog')).toBeVisible();
         },
     ];

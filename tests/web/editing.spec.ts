@@ -218,7 +218,10 @@ test('sliders act while they are dragged, and each drag is one undo step', async
     await page.goto(linkTo('topic balance\nservers 3\nrequest\n'));
     await page.getByRole('tab', { name: 'All settings' }).click();
     for (const owner of ['tabpanel', 'dialog'] as const) {
-        if (owner === 'dialog') await server(page, 'S2').click();
+        if (owner === 'dialog') {
+            await server(page, 'S2').click({ button: 'right' });
+            await button(page, /^Weight, speed and health/).click();
+        }
         const slider = page.getByRole(owner).getByRole('slider').first();
         await startDrag(page, await pointOf(slider, 0.3), await pointOf(slider, 0.9));
         await expect(position(page)).toContainText('Step 2 ');

@@ -77,7 +77,7 @@ test('a run that is too large for a link is autosaved, and can be downloaded', a
     await expect(page.getByRole('alert')).toHaveCount(0);
 
     await timeline(page).fill('40');
-    await page.locator('[data-i="server/n0"]').click();
+    await page.locator('[data-i="server/n0"]').click({ button: 'right' });
     await button(page, 'Crash').click();
     await expect(page).toHaveURL(/#\/saved\//);
     await expect(page.getByRole('alert')).toHaveCount(0);

@@ -116,7 +116,6 @@ test('the sandbox is accessible', async ({ page }) => {
 test('a run survives a reload, and its link opens at the same step', async ({ page, context }) => {
     await page.goto('#/sandbox/raft');
     await server(page, 'S2').click();
-    await button(page, 'Crash').click();
     await button(page, 'Step').click();
     await expect(position(page)).toContainText('Step 2');
     const description = (await diagram(page).getAttribute('aria-label')) ?? '';
@@ -182,15 +181,10 @@ test('a setting takes a valid value, and explains an invalid one', async ({ page
     await expect(server(page, 'S5')).toHaveCount(0);
 });
 
-test('starting over needs consent, and the old run can be restored', async ({ page }) => {
+test('fewer servers start over, and the old run can be restored', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\nstep 7\n'));
     await tab(page, 'All settings').click();
     await button(page, 'Fewer servers').click();
-    await expect(page.getByRole('dialog', { name: /^Start over/ })).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(position(page)).toContainText('Step 7 ');
-    await button(page, 'Fewer servers').click();
-    await button(page, 'Start over').click();
     await expect(server(page, 'S3')).toHaveCount(0);
     await chooseFrom(page, 'More', 'Restore previous run');
     await expect(position(page)).toContainText('Step 7 ');
@@ -310,9 +304,9 @@ test('a bad link gets a message, and the site keeps working', async ({ page }) =
 
 test.describe('on a phone', () => {
     test.use(phone);
-    test('a server can be tapped, and the network partitioned', async ({ page }) => {
+    test('a server’s menu partitions the network', async ({ page }) => {
         await page.goto('#/sandbox/raft');
-        await server(page, 'S1').tap();
+        await server(page, 'S1').click({ button: 'right' });
         await expectAccessible(page);
         await button(page, 'Isolate S1').tap();
         await expect(page.getByRole('log')).toContainText(/partition/i);

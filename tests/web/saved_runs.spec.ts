@@ -35,7 +35,7 @@ const hideClosing = (page: Page) =>
 
 async function act(page: Page, mark: string, action: string | RegExp) {
     const { x, y } = await pointOf(item(page, mark).first());
-    await page.mouse.click(x, y);
+    await page.mouse.click(x, y, { button: 'right' });
     await page.getByRole('dialog').getByRole('button', { name: action, exact: true }).click();
 }
 
@@ -115,7 +115,7 @@ test.describe('without motion', () => {
         };
         await page.goto('#/sandbox/balance/a-backup-server');
         const chart = await expectScenario(page);
-        await act(page, 'server/b', /^Crash/);
+        await act(page, 'server/b', 'Crash');
         await expect(page).toHaveURL(/#\/run\//);
         await page.reload();
         expect(await expectScenario(page)).toBe(chart);

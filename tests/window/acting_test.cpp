@@ -257,19 +257,16 @@ TEST_F(Acting, ADialTurnedIsAStepThatCanBeUndone) {
     EXPECT_EQ(step(), 1u);
 }
 
-TEST_F(Acting, FewerServersAskBeforeStartingOver) {
+TEST_F(Acting, FewerServersStartOverAndUndoRestoresTheRun) {
     session().run().step();
     QSpinBox* servers = workspace().settings().servers();
     servers->setValue(3);
-    ASSERT_NE(QApplication::activePopupWidget(), nullptr);
-    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
-    EXPECT_EQ(step(), 1u);
-    EXPECT_EQ(servers->value(), 5);
-    servers->setValue(3);
-    ASSERT_NE(QApplication::activePopupWidget(), nullptr);
-    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
     EXPECT_EQ(step(), 0u);
     EXPECT_EQ(session().timeline().setup().serverCount(), 3u);
+    session().diagram().undo();
+    EXPECT_EQ(step(), 1u);
+    EXPECT_EQ(session().timeline().setup().serverCount(), 5u);
+    servers->setValue(4);
     workspace().settings().seed()->setText(u"42"_s);
     Q_EMIT workspace().settings().seed()->editingFinished();
     EXPECT_EQ(session().timeline().setup().scenario.seed, 42u);

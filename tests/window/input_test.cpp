@@ -31,9 +31,8 @@ TEST_F(HiddenScreens, AClickInANewSandboxDoesNotAnswerTheLesson) {
     openLesson(clickPage);
     newRun("raft");
     clickMark(diagram(), u"server/S3"_s);
-    EXPECT_NE(form(), nullptr) << "the server's menu";
+    EXPECT_EQ(fact("S3.role"), "down");
     EXPECT_FALSE(page().controller().task().hasAnswer());
-    closePopups();
     press(Qt::Key_F8);
     ASSERT_TRUE(lessons().isVisible());
     clickMark(diagram(), u"server/S2"_s);

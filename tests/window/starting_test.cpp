@@ -230,7 +230,8 @@ TEST_F(Starting, ARunThatContinuesAfterAnEditIsNotOffered) {
     ASSERT_EQ(session().act(u"stabilize-all"_s), QString());
     window->lastRuns().offer().clear();
     const Step before = session().timeline().step();
-    ASSERT_EQ(session().sandbox().changeServerCount(session().sandbox().serverCount() + 1), "");
+    session().diagram().click("add-node");
+    session().diagram().submitForm();
     EXPECT_EQ(session().timeline().step(), before + 1);
     settle();
     EXPECT_FALSE(window->lastRuns().offer().isVisible());

@@ -9,6 +9,7 @@
 #include "balance/hashing.h"
 #include "balance/health.h"
 #include "balance/pool.h"
+#include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 
@@ -385,7 +386,9 @@ void addPolicyText(Figure& figure, const Scene& scene, const Phrase& detail, con
     constexpr double detailHeight = 2 * lineHeight;
     const auto& [name, rule] = policyTexts[static_cast<std::size_t>(scene.after.settings.policy)];
     const double width = layout.balancer.x - layout.area.x + 6;
-    const double height = std::min(124.0, layout.balancer.y - layout.radius - 20 - layout.area.y);
+    const Rect menu = policyMenuRect(scene, layout);
+    const double bottom = menu.isEmpty() ? layout.balancer.y - layout.radius - 20 : menu.y - 2;
+    const double height = std::min(124.0, bottom - layout.area.y);
     Mark& mark = addMark(figure, "decision", Role::note, Layer::labels, layout.area.corner(),
                          std::string(name) + ". " + rule + ' ' + detail);
     double y = 0;
@@ -400,8 +403,9 @@ void addPolicyText(Figure& figure, const Scene& scene, const Phrase& detail, con
                 .reveals = text.spoilers.empty() ? "" : text.spoilers.front().fact;
         y += 2;
     };
-    add("title", name, width > 160 ? size::body : size::label, Weight::bold, Ink::text,
-        -lineHeight);
+    if (menu.isEmpty())
+        add("title", name, width > 160 ? size::body : size::label, Weight::bold, Ink::text,
+            -lineHeight);
     add("rule", rule, size::small, Weight::regular, Ink::muted, detailHeight);
     add("detail", detail, size::small, Weight::medium, Ink::text, 0);
 }

@@ -7,11 +7,17 @@
 
 #include "figures/balance/scene.h"
 #include "figures/editor.h"
+#include "figures/kit/widgets.h"
 
 namespace lockstep::figures::balance {
 
 // For the clients, servers and requests that the figure has.
-void addRunControls(const Figure& figure, const Scene& scene, Controls& controls);
+void addRunControls(Figure& figure, const Scene& scene, const Layout& layout);
+
+// The drop-down list of algorithms.
+void addPolicyMenu(Widgets& widgets, const core::World& world, const Rect& rect, TextEdit set);
+// Its place above the balancer during a run. Empty in a lesson or an export, or without room.
+Rect policyMenuRect(const Scene& scene, const Layout& layout);
 // The values of core::conditionText().
 std::vector<FormField::Choice> conditionChoices();
 

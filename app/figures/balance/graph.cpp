@@ -282,7 +282,7 @@ static void addGraph(Figure& figure, const Scene& scene, const Layout& layout) {
         addTrays(figure, scene, layout, {});
     }
     if (layout.hasFooter) addFooter(figure, scene, layout);
-    if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
+    if (scene.view.controls) addRunControls(figure, scene, layout);
 }
 
 void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {

@@ -7,14 +7,17 @@
 #include "balance/start.h"
 #include "balance/topic.h"
 #include "figures/balance/editing.h"
+#include "figures/header_edits.h"
 #include "figures/kit/widgets.h"
-#include "kernel/words.h"
+#include "kernel/number.h"
 
 namespace lockstep::figures::balance {
 namespace {
 
+using core::BalanceVerb;
+
 struct ServerValues {
-    std::string name;
+    ServerId id;
     std::string label;
     std::int64_t weight = 1;
     std::int64_t speed = 1;
@@ -57,22 +60,26 @@ FormField speedField(const ServerValues& server) {
     return field;
 }
 
-Edit speedEdit(const std::string& server, const std::string& ratio) {
+Edit speedEdit(ServerId server, std::string_view ratio) {
     const std::size_t slash = ratio.find('/');
-    Edit edit{{"slow " + server + " x" + ratio.substr(slash + 1),
-               "speed " + server + ' ' + ratio.substr(0, slash)}};
+    const std::uint32_t speed = readNumber(ratio.substr(0, slash)).value_or(1);
+    const std::uint32_t slowdown = readNumber(ratio.substr(slash + 1)).value_or(1);
+    Edit edit{{Action{lockstep::Verb::slow, server, {}, slowdown, 0},
+               topicAction(BalanceVerb::speed, server, speed)}};
     // The caption describes the last action, so that is the one that matters.
-    if (ratio.starts_with("1/")) std::swap(edit.actions[0], edit.actions[1]);
+    if (speed == 1) std::swap(edit.actions[0], edit.actions[1]);
     return edit;
 }
 
 // Only a restart ends a hang.
-Edit conditionEdit(const std::string& server, const std::string& from, const std::string& to) {
+Edit conditionEdit(ServerId server, const std::string& from, const std::string& to) {
     Edit edit;
     if (from == to) return edit;
-    if (from == "hangs" || to == "crashed") edit.actions.push_back("crash " + server);
-    if (from != "well" && to != "crashed") edit.actions.push_back("restart " + server);
-    if (to == "hangs") edit.actions.push_back("hang " + server);
+    if (from == "hangs" || to == "crashed")
+        edit.actions.push_back(crashOrRestart(server, true).action);
+    if (from != "well" && to != "crashed")
+        edit.actions.push_back(crashOrRestart(server, false).action);
+    if (to == "hangs") edit.actions.push_back(topicAction(BalanceVerb::hang, server));
     return edit;
 }
 
@@ -87,15 +94,19 @@ Form serverForm(const ServerValues& server) {
     form.style = Form::Style::live;
     if (!server.usesWeight) form.details = {{"", "This algorithm ignores weights."}};
     const auto condition = std::make_shared<std::string>(server.condition);
-    form.submit = [name = quotedWord(server.name), condition](const FormValues& values,
-                                                              std::size_t changed) {
+    form.submit = [id = server.id, condition](const FormValues& values, std::size_t changed) {
         const std::string& value = values[changed];
+        const auto toggle = [&](BalanceVerb on, BalanceVerb off) {
+            return actionEdit(topicAction(value == "on" ? on : off, id));
+        };
         switch (changed) {
-            case weight: return Edit{{"weight " + name + ' ' + value}};
-            case speed: return speedEdit(name, value);
-            case health: return conditionEdit(name, std::exchange(*condition, value), value);
-            case pool: return Edit{{(value == "on" ? "up " : "down ") + name}};
-            default: return Edit{{(value == "on" ? "backup " : "primary ") + name}};
+            case weight:
+                return actionEdit(
+                    topicAction(BalanceVerb::weight, id, readNumber(value).value_or(1)));
+            case speed: return speedEdit(id, value);
+            case health: return conditionEdit(id, std::exchange(*condition, value), value);
+            case pool: return toggle(BalanceVerb::up, BalanceVerb::down);
+            default: return toggle(BalanceVerb::backup, BalanceVerb::primary);
         }
     };
     return form;
@@ -103,7 +114,7 @@ Form serverForm(const ServerValues& server) {
 
 ServerValues serverValues(const core::World& world, ServerId id) {
     const core::Server& server = world.server(id);
-    return {world.setup->name(id),
+    return {id,
             world.setup->label(id),
             server.weight,
             server.speed,
@@ -114,11 +125,25 @@ ServerValues serverValues(const core::World& world, ServerId id) {
             core::readsConfiguredWeights(world.settings.policy)};
 }
 
-void addRequestButtons(Form& menu, const std::string& number) {
-    menu.title = "Request " + number;
-    menu.buttons.push_back(editButton({{"finish " + number}, {}, "Finish"}));
-    menu.buttons.push_back(editButton({{"fail " + number}, {}, "Fail"}));
-    menu.buttons.push_back(editButton({{"abandon " + number}, {}, "Time out"}));
+Control serverControl(const core::World& world, ServerId id) {
+    const auto open = [values = serverValues(world, id)] { return showForm(serverForm(values)); };
+    return {.hint = "Click to change the weight, speed or health.",
+            .click = [open](Point) { return open(); },
+            .extendMenu =
+                [open](Form& menu) {
+                    menu.buttons.insert(menu.buttons.begin(), {"Weight, speed and health…", open});
+                },
+            .quickAction = crashOrRestart(id, world.cluster.up(id))};
+}
+
+void addRequestButtons(Form& menu, core::RequestNumber number) {
+    menu.title = "Request " + std::to_string(number);
+    const auto add = [&](BalanceVerb verb, const char* label) {
+        menu.buttons.push_back(editButton(actionEdit(topicAction(verb, number), label)));
+    };
+    add(BalanceVerb::finish, "Finish");
+    add(BalanceVerb::fail, "Fail");
+    add(BalanceVerb::abandon, "Time out");
 }
 
 }  // namespace
@@ -127,29 +152,58 @@ std::vector<FormField::Choice> conditionChoices() {
     return {{"well", "Healthy"}, {"hangs", "Hung"}, {"crashed", "Crashed"}};
 }
 
-void addRunControls(const Figure& figure, const Scene& scene, Controls& controls) {
-    controls["clients"] = {"Click to send a request.", Cursor::hand,
-                           [](Point) { return Response{Edit{{"request"}}}; }};
+void addPolicyMenu(Widgets& widgets, const core::World& world, const Rect& rect, TextEdit set) {
+    std::vector<FormField::Choice> choices;
+    for (const DialInfo& dial : core::Topic::info().dials) {
+        for (std::size_t i = 0; dial.name == "policy" && i < dial.choices.size(); ++i)
+            choices.push_back({dial.choices[i], policyName(static_cast<core::Policy>(i))});
+    }
+    widgets.dropDown({{"setting", "policy"}, rect, "Algorithm"},
+                     choices[static_cast<std::size_t>(world.settings.policy)].value, choices,
+                     std::move(set));
+}
+
+Rect policyMenuRect(const Scene& scene, const Layout& layout) {
+    constexpr double height = 22;
+    constexpr double nameHeight = 22;  // of the balancer's name, which is below the menu
+    constexpr double padding = 32;
+    const ViewState& view = scene.view;
+    const double top = layout.balancer.y - layout.radius - nameHeight - height;
+    if (!view.controls || !view.controls->canChangeHeader || view.needs.still ||
+        view.needs.miniature || top < layout.area.y)
+        return {};
+    // The links to the servers rise to the right of it.
+    const double right = layout.balancer.x + layout.radius;
+    const double name =
+        textWidth(policyName(scene.after.settings.policy), size::label, Weight::medium);
+    const double width = std::min(name + padding, right - layout.area.x);
+    return {right - width, top, width, height};
+}
+
+void addRunControls(Figure& figure, const Scene& scene, const Layout& layout) {
+    Controls& controls = *scene.view.controls;
+    Widgets widgets(figure, &controls);
+    addPolicyMenu(widgets, scene.after, policyMenuRect(scene, layout),
+                  [](const std::string& value) {
+                      return settingActionEdit(core::Topic::info(), "policy", value);
+                  });
+    controls["clients"] = {"Click to send a request.", Cursor::hand, [](Point) {
+                               return Response{actionEdit(topicAction(BalanceVerb::request))};
+                           }};
     // While many servers are redrawn in every frame, only the one under the pointer opens its form.
     const bool isBusy =
         scene.isFullSpeed() && isCrowded(scene.after) && scene.size() > maxServerRows;
     for (std::size_t i = 0; i < scene.size(); ++i) {
         const ServerId id = serverAt(i);
         if (isBusy && scene.view.hovered.name() != scene.name(id)) continue;
-        controls[{"server", scene.name(id)}] = {"Click to change the weight, speed or health.",
-                                                Cursor::hand,
-                                                [values = serverValues(scene.after, id)](Point) {
-                                                    return showForm(serverForm(values));
-                                                }};
+        controls[{"server", scene.name(id)}] = serverControl(scene.after, id);
     }
     for (const Mark& mark : figure.marks) {
         if (mark.id.kind() != "request" || mark.role != Role::entry) continue;
         const auto number = static_cast<core::RequestNumber>(mark.id.number().value_or(0));
         if (requests::slotOf(scene.after.requests, number) == core::noSlot) continue;
         Control& control = controls[mark.id];
-        control.extendMenu = [number](Form& menu) {
-            addRequestButtons(menu, std::to_string(number));
-        };
+        control.extendMenu = [number](Form& menu) { addRequestButtons(menu, number); };
         // With service times, a click follows the request instead of opening its menu.
         if (!control.click) control.hint = "Click to end this request.";
     }

@@ -166,17 +166,6 @@ std::vector<SetUpRow> setUpRows(const core::World& world) {
     return rows;
 }
 
-void addPolicyMenu(Widgets& widgets, const core::World& world, const Rect& rect) {
-    std::vector<FormField::Choice> choices;
-    for (const DialInfo& dial : core::Topic::info().dials) {
-        for (std::size_t i = 0; dial.name == "policy" && i < dial.choices.size(); ++i)
-            choices.push_back({dial.choices[i], policyName(static_cast<core::Policy>(i))});
-    }
-    widgets.dropDown({{"setting", "policy"}, rect, "Algorithm"},
-                     choices[static_cast<std::size_t>(world.settings.policy)].value, choices,
-                     [](const std::string& value) { return settingEdit("policy", value); });
-}
-
 // Exercises assume that nothing arrives or ends unless they say so.
 void addTrafficMenu(Widgets& widgets, const core::World& world, const Rect& rect) {
     const bool isAutomatic = world.settings.arrivals || world.settings.loop == core::Loop::closed;
@@ -198,7 +187,8 @@ void addSetUpTable(Figure& figure, const core::World& world, const ViewState& vi
     Widgets widgets(figure, view.controls);
     Rect inside = widgets.card("servers-card", area, "SERVERS");
     const double menuWidth = std::min(250.0, inside.width - setUpLabelWidth);
-    addPolicyMenu(widgets, world, {inside.right() - menuWidth, area.y + 6, menuWidth, 24});
+    addPolicyMenu(widgets, world, {inside.right() - menuWidth, area.y + 6, menuWidth, 24},
+                  [](const std::string& value) { return settingEdit("policy", value); });
     // The names take the place of the headings, beside the paging arrows.
     inside.y += 6;
     inside.height -= setUpFooterHeight + 6;

@@ -12,6 +12,9 @@ namespace lockstep::figures::breaker {
 
 // For the caller, threads, breakers and hosts that the figure has.
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls);
+// Draws the drop-down list of trip rules at the right end of a row, and returns its width. That is
+// 0 in a lesson or an export, if the rule does not apply, or if the row is too short.
+double addTripMenu(Figure& figure, const Scene& scene, const Rect& row);
 
 // Edits one host and its breaker; ViewState::selected says which. Its values are
 // {"given", HOST, OPTION}, and its recent calls are {"outcome", HOST, INDEX}.

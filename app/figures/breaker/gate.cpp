@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "figures/breaker/circuit.h"
+#include "figures/breaker/editing.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/count.h"
 #include "figures/kit/graph.h"
@@ -92,13 +93,17 @@ private:
         const std::string status = hasState ? core::stateText(state_) : "adaptive";
         const Point origin{gate_.box.center().x, gate_.wireY};
         const Rect box = moved(gate_.box, origin * -1);
+        const double nameWidth = textWidth(name, size::label, Weight::bold) + 8;
+        const Rect menuRow{gate_.box.x + nameWidth, gate_.box.y - 21, box.width - nameWidth, 18};
+        const double menuWidth = isLarge_ ? addTripMenu(figure_, scene_, menuRow) : 0;
         Mark& mark = addMark(figure_, id_, Role::node, Layer::nodes, origin,
                              name + revealing(fact, gate_.guard ? ": " + status : "") + '.');
         mark.lit = hasState && scene_.isNew(shown_.change);
         mark.add("body", Box{box, std::min(cornerRadius, box.height / 3)},
                  outlined(ink.soft(), ink, 2));
         if (isLarge_)
-            mark.label("name", name, {0, box.y - 10}, size::label, Weight::bold, Ink::text);
+            mark.label("name", name, {-menuWidth / 2, box.y - 10}, size::label, Weight::bold,
+                       Ink::text);
         const bool fitsInside = textWidth(name, size::small, Weight::bold) < box.width / 2 - 20;
         if (!isLarge_ && !scene_.many() && fitsInside)
             mark.label("name", name, box.corner() + Point{6, 11}, size::small, Weight::bold,

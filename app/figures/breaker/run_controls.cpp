@@ -1,24 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a click does while the circuit breaker runs.
+#include <algorithm>
 #include <utility>
 
 #include "figures/breaker/editing.h"
+#include "figures/header_edits.h"
 #include "figures/kit/widgets.h"
-#include "kernel/words.h"
 
 namespace lockstep::figures::breaker {
 namespace {
 
-Form::Button actionButton(const char* label, const char* verb, const std::string& argument) {
-    return editButton({{argument.empty() ? verb : verb + (' ' + argument)}, {}, label});
+using core::BreakerVerb;
+
+Form::Button actionButton(const char* label, BreakerVerb verb, const std::string& argument) {
+    return editButton(actionEdit({topicAction(verb), argument}, label));
 }
 
 void addCallButtons(Form& form, const std::string& host) {
-    form.buttons.push_back(actionButton("Successful call", "succeed", host));
-    form.buttons.push_back(actionButton("Failed call", "fail", host));
-    form.buttons.push_back(actionButton("Slow call", "slow", host));
-    form.buttons.push_back(actionButton("Bad request (HTTP 400)", "bad-request", host));
-    form.buttons.push_back(actionButton("Start a call", "call", host));
+    form.buttons.push_back(actionButton("Successful call", BreakerVerb::succeed, host));
+    form.buttons.push_back(actionButton("Failed call", BreakerVerb::fail, host));
+    form.buttons.push_back(actionButton("Slow call", BreakerVerb::slow, host));
+    form.buttons.push_back(actionButton("Bad request (HTTP 400)", BreakerVerb::badRequest, host));
+    form.buttons.push_back(actionButton("Start a call", BreakerVerb::call, host));
+}
+
+EditAction healthAction(const std::string& host, bool isUp) {
+    return {topicAction(isUp ? BreakerVerb::up : BreakerVerb::down), host};
 }
 
 FormField responseTimeField(DurationRange now) {
@@ -51,10 +58,11 @@ FormField errorRateField(std::uint32_t now) {
 Control hostControl(const Scene& scene, ServerId host, bool offersSettings) {
     // These settings apply to all hosts, so only a single host can offer them as its own.
     const bool hasSliders = offersSettings && core::hostCount(scene.world) == 1;
-    const auto click = [name = quotedWord(scene.world.setup->name(host)),
-                        label = scene.hostLabel(host), isUp = core::isUp(scene.world, host),
-                        service = scene.world.around.service, errors = scene.world.around.errors,
-                        hasSliders](Point) {
+    const std::string& name = scene.world.setup->name(host);
+    const bool isUp = core::isUp(scene.world, host);
+    const auto makeForm = [name, isUp, hasSliders, label = scene.hostLabel(host),
+                           service = scene.world.around.service,
+                           errors = scene.world.around.errors] {
         Form form{label};
         form.style = Form::Style::live;
         form.fields.push_back({"Health",
@@ -66,13 +74,19 @@ Control hostControl(const Scene& scene, ServerId host, bool offersSettings) {
             form.fields.push_back(errorRateField(errors));
         }
         form.submit = [name](const FormValues& values, std::size_t changed) {
-            if (changed == 0) return Edit{{values[0] + ' ' + name}};
-            return Edit{{changed == 1 ? "service " + values[1] : "errors " + values[2] + " %"}};
+            if (changed == 0) return actionEdit(healthAction(name, values[0] == "up"));
+            return changed == 1
+                       ? settingActionEdit(core::Topic::info(), "service", values[1])
+                       : settingActionEdit(core::Topic::info(), "errors", values[2] + " %");
         };
         addCallButtons(form, name);
-        return showForm(std::move(form));
+        return form;
     };
-    return {"Click to call this host or change its health.", Cursor::hand, click};
+    return {.hint = "Click to call this host or change its health.",
+            .click = [makeForm](Point) { return showForm(makeForm()); },
+            .extendMenu = [makeForm](Form& menu) { menu = makeForm(); },
+            .quickAction =
+                QuickAction{isUp ? "Click to stop" : "Click to start", healthAction(name, !isUp)}};
 }
 
 Response askHowLongToWait() {
@@ -80,7 +94,7 @@ Response askHowLongToWait() {
     Form form{"Advance the clock",
               {{"Duration", FormField::Kind::number, "1", {}, 0, maxSeconds, 3, "s"}}};
     form.submit = [](const FormValues& values, std::size_t) {
-        return Edit{{"run " + values[0] + " s"}};
+        return Edit{.wait = parseDuration(values[0] + " s")};
     };
     return showForm(std::move(form));
 }
@@ -94,13 +108,14 @@ Control gateControl(const core::World& world, std::string_view name, bool isSand
     }
     // Without automatic calls, nothing else moves the clock to the time that an exercise names.
     const bool canWait = isSandbox && !world.around.arrivals;
-    const auto click = [isOpen, canWait, word = name.empty() ? "" : quotedWord(name)](Point) {
+    const auto click = [isOpen, canWait, word = std::string(name)](Point) {
         Form menu{"Breaker"};
         if (canWait) menu.buttons.push_back({"Advance the clock…", askHowLongToWait});
-        if (isOpen) menu.buttons.push_back(actionButton("End the wait now", "half-open", word));
-        menu.buttons.push_back(actionButton("Force open", "open", word));
-        menu.buttons.push_back(actionButton("Reset", "reset", word));
-        menu.buttons.push_back(actionButton("Disable", "disable", word));
+        if (isOpen)
+            menu.buttons.push_back(actionButton("End the wait now", BreakerVerb::halfOpen, word));
+        menu.buttons.push_back(actionButton("Force open", BreakerVerb::open, word));
+        menu.buttons.push_back(actionButton("Reset", BreakerVerb::reset, word));
+        menu.buttons.push_back(actionButton("Disable", BreakerVerb::disable, word));
         return showForm(std::move(menu));
     };
     return {"Click to switch the breaker manually.", Cursor::hand, click};
@@ -109,21 +124,58 @@ Control gateControl(const core::World& world, std::string_view name, bool isSand
 Form callMenu(core::CallNumber call) {
     const std::string number = std::to_string(call);
     Form menu{"Call " + number};
-    menu.buttons = {actionButton("Finish", "finish", number), actionButton("Fail", "fail", number),
-                    actionButton("Bad request (HTTP 400)", "bad-request", number),
-                    actionButton("Time out", "abandon", number)};
+    // `fail` and `bad-request` take a word, which can also name a host.
+    menu.buttons = {editButton(actionEdit(topicAction(BreakerVerb::finish, call), "Finish")),
+                    actionButton("Fail", BreakerVerb::fail, number),
+                    actionButton("Bad request (HTTP 400)", BreakerVerb::badRequest, number),
+                    editButton(actionEdit(topicAction(BreakerVerb::abandon, call), "Time out"))};
     return menu;
 }
 
+FormField::Choice tripChoice(core::Trip trip, std::int64_t amount) {
+    const std::string number = std::to_string(amount);
+    if (trip == core::Trip::consecutive) return {"consecutive " + number, number + " in a row"};
+    if (trip == core::Trip::timeWindow)
+        return {"time-window " + toText(Duration(amount)), "Last " + shortTime(Duration(amount))};
+    return {"count-window " + number, "Last " + text::count(amount, "call")};
+}
+
 }  // namespace
+
+double addTripMenu(Figure& figure, const Scene& scene, const Rect& row) {
+    constexpr double width = 112;
+    const ViewState& view = scene.view;
+    const State state = scene.breakers[scene.world.shown].reading.state;
+    const bool usesRule =
+        !scene.throttles() && state != State::forcedOpen && state != State::disabled;
+    if (!view.controls || !view.controls->canChangeHeader || view.needs.still ||
+        view.needs.miniature || !usesRule || row.width < width)
+        return 0;
+    using core::Trip;
+    std::vector<FormField::Choice> choices{
+        tripChoice(Trip::consecutive, 3), tripChoice(Trip::consecutive, 5),
+        tripChoice(Trip::consecutive, 10), tripChoice(Trip::countWindow, 10),
+        tripChoice(Trip::timeWindow, Duration(std::chrono::seconds(10)).count())};
+    const FormField::Choice current = tripChoice(scene.world.rules.trip, scene.world.rules.amount);
+    const auto isCurrent = [&](const FormField::Choice& one) { return one.value == current.value; };
+    if (std::none_of(choices.begin(), choices.end(), isCurrent))
+        choices.insert(choices.begin(), current);
+    const Widget widget{
+        {"setting", "trip-rule"}, {row.right() - width, row.y, width, row.height}, "Trip rule"};
+    Widgets(figure, view.controls)
+        .dropDown(widget, current.value, std::move(choices), [](const std::string& value) {
+            return settingActionEdit(core::Topic::info(), "trip", value);
+        });
+    return width;
+}
 
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls) {
     const core::World& world = scene.world;
     Control& caller = controls["caller"];
     caller.hint = "Click to make a call.";
     // Without service times, `call` would never end. `succeed` still fails if the host is down.
-    caller.click = [verb = world.around.service ? "call" : "succeed"](Point) {
-        return Response{Edit{{verb}}};
+    caller.click = [verb = world.around.service ? BreakerVerb::call : BreakerVerb::succeed](Point) {
+        return Response{actionEdit(topicAction(verb))};
     };
     caller.extendMenu = [](Form& menu) {
         if (menu.buttons.empty()) addCallButtons(menu, {});

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The table and menus with which the user plays a traitor.
+#include "byzantine/topic.h"
 #include "figures/byzantine/scene.h"
 #include "figures/kit/widgets.h"
-#include "kernel/words.h"
 
 namespace lockstep::figures::byzantine {
 namespace {
@@ -27,13 +27,10 @@ std::vector<Form::Button> lieButtons(const bft::World& world, ServerId from, Ser
     values.insert(values.end(), {"nothing", "truth"});
     std::vector<Form::Button> buttons;
     for (const std::string& value : values) {
-        std::vector<std::string> words{id == 0 ? "tell" : "lie", quotedWord(setup.name(from)),
-                                       quotedWord(setup.name(to)), quotedWord(value)};
-        if (id != 0) words.push_back(std::to_string(id));
-        buttons.push_back(
-            editButton({{text::join(words, " ")},
-                        {},
-                        value == "truth" ? "Tell the truth" : "Say " + setup.label(value)}));
+        const EditAction action{topicAction(id == 0 ? bft::Move::tell : bft::Move::lie, from, to),
+                                value, id == 0 ? "" : std::to_string(id)};
+        buttons.push_back(editButton(
+            actionEdit(action, value == "truth" ? "Tell the truth" : "Say " + setup.label(value))));
     }
     return buttons;
 }
@@ -77,9 +74,9 @@ void addStoryControls(const bft::World& world, Controls& controls) {
     }
     if (!world.traitors.empty()) return;
     for (const ServerId id : world.nodes()) {
-        const std::string action = "traitor " + quotedWord(setup.name(id));
-        controls[{"turn", setup.name(id)}] = {"Click to make this node a traitor.", Cursor::hand,
-                                              [action](Point) { return Response{Edit{{action}}}; }};
+        controls[{"turn", setup.name(id)}] = {
+            "Click to make this node a traitor.", Cursor::hand,
+            [id](Point) { return Response{actionEdit(topicAction(bft::Move::traitor, id))}; }};
     }
 }
 
@@ -109,7 +106,9 @@ void addLieMenus(const bft::World& world, Controls& controls) {
     for (const auto& packet : world.cluster.packets) {
         if (!world.traitors.contains(packet.from) || packet.body.kind == MessageKind::request)
             continue;
-        controls[{"packet", packet.id}].extendMenu =
+        Control& control = controls[{"packet", packet.id}];
+        control.hint = "Click to change what the traitor says.";
+        control.extendMenu =
             [buttons = lieButtons(world, packet.from, packet.to, packet.id)](Form& menu) {
                 if (!menu.buttons.empty()) menu.buttons.front().startsGroup = true;
                 menu.buttons.insert(menu.buttons.begin(), buttons.begin(), buttons.end());

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "chord/topic.h"
 #include "figures/chord/scene.h"
 #include "figures/kit/given_editor.h"
 #include "figures/kit/ring_edits.h"
 #include "figures/kit/widgets.h"
-#include "kernel/words.h"
 
 namespace lockstep::figures::chord {
 namespace {
@@ -26,7 +26,7 @@ Edit placeEdit(const SetupLink& setup, const std::string& old, dht::Id id, bool 
     Edit edit{{}, [=](Scenario& header) { placeRingNode(header, old, name); }, "Add node " + name};
     if (setup->find(name)) edit.error = "Another node already has this ID.";
     if (isSetUp) return edit;
-    edit.actions = {"join " + name};
+    edit.actions.emplace_back(topicAction(dht::ChordVerb::join)).newNode = name;
     edit.change = [name](Scenario& header) {
         header.servers.push_back({name});
         setGiven(header, name, "joined", "no");
@@ -43,13 +43,12 @@ void addGestures(RingGraph& ring, const dht::World& world, ServerId focus, Contr
     const auto add = [=](dht::Id id) { return placeEdit(setup, "", id, isSetUp); };
     const ServerId origin = trueSuccessor(world, world.at(focus).id).value_or(focus);
     ring.menuAt = [=, canAdd = controls.canChangeHeader](dht::Id id) {
-        const std::string tail = quotedWord(setup->name(origin)) + ' ' + idText(id);
         const std::string key = "key " + idText(id);
         Form menu{"ID " + idText(id)};
         menu.buttons = {
-            editButton(
-                {{"lookup " + tail}, {}, "Look up " + key + " from " + setup->label(origin)}),
-            editButton({{"put " + tail}, {}, "Store " + key})};
+            editButton(actionEdit(topicAction(dht::ChordVerb::lookup, origin, id),
+                                  "Look up " + key + " from " + setup->label(origin))),
+            editButton(actionEdit(topicAction(dht::ChordVerb::put, origin, id), "Store " + key))};
         if (isSetUp)
             menu.buttons = {editButton(
                 {{}, [id](Scenario& header) { addRingKey(header, id); }, "Store " + key})};

@@ -3,6 +3,7 @@
 // draw across the lines to make a cut.
 #include <algorithm>
 
+#include "clocks/topic.h"
 #include "figures/clocks/scene.h"
 #include "figures/kit/widgets.h"
 #include "kernel/words.h"
@@ -19,18 +20,18 @@ struct DrawnRun {
     std::vector<std::pair<EventId, Point>> events;
 
     Edit addEvent(ServerId process) const {
-        return {{"event " + quotedWord(setup->name(process))}, {}, "Add a local event"};
+        return actionEdit(topicAction(model::ClockVerb::event, process), "Add a local event");
     }
 
     Edit send(ServerId from, ServerId to) const {
         if (from == to) return {};
-        return {{"send " + quotedWord(setup->name(from)) + ' ' + quotedWord(setup->name(to))},
-                {},
-                "Send to " + setup->label(to)};
+        return actionEdit(topicAction(model::ClockVerb::send, from, to),
+                          "Send to " + setup->label(to));
     }
 
     Edit cutAt(const Counts& inside, const char* summary) const {
-        return {{snapshotLine(*setup, inside)}, {}, summary};
+        return actionEdit({topicAction(model::ClockVerb::snapshot), cutArgument(*setup, inside)},
+                          summary);
     }
 
     // The events to the left of the path are inside the cut.
@@ -94,11 +95,11 @@ std::optional<EventId> eventOf(const World& world, const ItemId& mark) {
     return event && world.has(*event) ? event : std::nullopt;
 }
 
-std::string snapshotLine(const Setup& setup, const Counts& inside) {
-    std::string line = "snapshot";
+std::string cutArgument(const Setup& setup, const Counts& inside) {
+    std::vector<std::string> words;
     for (std::size_t i = 0; i < inside.size(); ++i)
-        line += ' ' + asWord(setup.name(serverAt(i)) + '=' + std::to_string(inside[i]));
-    return line;
+        words.push_back(asWord(setup.name(serverAt(i)) + '=' + std::to_string(inside[i])));
+    return text::join(words, " ");
 }
 
 void addRunGestures(const Figure& figure, const AnyWorld& world, Controls& controls) {

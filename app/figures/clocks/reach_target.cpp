@@ -110,7 +110,7 @@ ReachTarget clocksTarget(const AnyWorld& world) {
         return target;
     }
     target.script = script::writeHead(target.start) + run.lines;
-    if (state.cut) target.script += snapshotLine(world.setup(), *state.cut) + '\n';
+    if (state.cut) target.script += "snapshot " + cutArgument(world.setup(), *state.cut) + '\n';
     return target;
 }
 

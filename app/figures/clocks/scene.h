@@ -67,7 +67,8 @@ void addLogOverview(Figure& figure, const World& world, const Rect& area, double
 // The event that a mark stands for, if any.
 std::optional<EventId> eventOf(const World& world, const ItemId& mark);
 // The script line that draws a cut.
-std::string snapshotLine(const Setup& setup, const Counts& inside);
+// The argument of `snapshot`: "A=2 B=5 C=0".
+std::string cutArgument(const Setup& setup, const Counts& inside);
 // Call it after the diagram has been drawn.
 void addRunGestures(const Figure& figure, const AnyWorld& world, Controls& controls);
 TopicEditor clocksEditor();

@@ -116,8 +116,10 @@ void addCrashedNote(Mark& mark, const Rect& area) {
 
 Mark& addServerMark(Figure& figure, const SystemScene& scene, model::Target server) {
     const ItemId id = scene.idOf(server);
-    scene.onClick(id, scene.edit.isSetUp ? "Click to edit." : "Click for actions.",
-                  [server](const EditContext& context) { return openServer(context, server); });
+    Control* control =
+        scene.onClick(id, scene.edit.isSetUp ? "Click to edit." : "Click for actions.",
+                      [server](const EditContext& context) { return openServer(context, server); });
+    if (control) control->quickAction = quickActionAt(scene.edit, server);
     Mark& mark = addMark(figure, id, Role::node, Layer::nodes,
                          scene.layout.parts[server.part].servers[server.server].center(),
                          describeServer(scene, server));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "design/topic.h"
 #include "figures/design/edits.h"
 #include "figures/design/setting_forms.h"
 #include "kernel/parts.h"
@@ -67,10 +68,6 @@ Form::Button& addResponse(Form& form, std::string label, Response response) {
         Form::Button{std::move(label), [response = std::move(response)] { return response; }});
 }
 
-Form::Button& addAction(Form& form, std::string label, std::string line) {
-    return addResponse(form, std::move(label), {{{std::move(line)}}});
-}
-
 void addKindButton(Form& form, std::string_view section, model::Kind kind, Edit edit) {
     Form::Button& button = addResponse(form, offerOf(kind).label, {std::move(edit)});
     button.section = section;
@@ -124,8 +121,10 @@ Form partForm(const EditContext& context, model::PartIndex index) {
     const std::string& name = headerIn(context).parts[index].name;
     Form form = settingsForm(context, DialTarget::owner(DialTarget::Kind::part, index),
                              offerOf(part.kind).label + (": " + shownName(context, name)));
-    if (part.kind == model::Kind::clients && !part.arrows.empty() && !context.isSetUp)
-        addAction(form, "Send a burst of 100", "burst " + name + " 100");
+    if (part.kind == model::Kind::clients && !part.arrows.empty() && !context.isSetUp) {
+        addResponse(form, "Send a burst of 100",
+                    {actionEdit({topicAction(model::DesignVerb::burst, 0, 100), name})});
+    }
     addPartEdits(form, context, index);
     if (part.kind == model::Kind::balancer)
         addCourseLink(form, context, "Learn about load balancing", "balance");
@@ -148,11 +147,15 @@ void addFailures(Form& form, const EditContext& context, model::Target target,
         anySlow = anySlow || world.cluster.machine(part.servers[i].id).slow > 1;
     }
     const std::size_t first = form.buttons.size();
-    if (anyUp) addAction(form, "Crash" + what, "crash " + name);
-    if (anyDown) addAction(form, "Restart" + what, "restart " + name);
-    if (anySlow) addAction(form, "Restore" + what + " to normal speed", "slow " + name + " x1");
-    if (!anySlow) addAction(form, "Slow down" + what + " 10×", "slow " + name + " x10");
-    if (anyUp && part.kind == model::Kind::cache) addAction(form, "Flush" + what, "flush " + name);
+    using model::DesignVerb;
+    const auto add = [&](std::string label, DesignVerb verb, const char* factor = "") {
+        addResponse(form, std::move(label), {actionEdit({topicAction(verb), name, factor})});
+    };
+    if (anyUp) add("Crash" + what, DesignVerb::crash);
+    if (anyDown) add("Restart" + what, DesignVerb::restart);
+    if (anySlow) add("Restore" + what + " to normal speed", DesignVerb::slow, "x1");
+    if (!anySlow) add("Slow down" + what + " 10×", DesignVerb::slow, "x10");
+    if (anyUp && part.kind == model::Kind::cache) add("Flush" + what, DesignVerb::flush);
     form.buttons[first].startsGroup = true;
 }
 
@@ -201,6 +204,16 @@ Response openServer(const EditContext& context, model::Target server) {
     return selecting(std::move(form), {"part", partName});
 }
 
+std::optional<QuickAction> quickActionAt(const EditContext& context, model::Target server) {
+    if (context.isSetUp || server.server == model::noServer) return std::nullopt;
+    const model::World& world = systemIn(context);
+    const bool isUp = world.isUp(world.parts[server.part].servers[server.server]);
+    return QuickAction{
+        isUp ? "Click to crash" : "Click to restart",
+        {topicAction(isUp ? model::DesignVerb::crash : model::DesignVerb::restart),
+         model::serverName(headerIn(context).parts[server.part].name, server.server)}};
+}
+
 Response pressInsert(const EditContext& context, model::ArrowIndex arrow) {
     return openArrow(context, arrow);
 }
@@ -231,7 +244,7 @@ Response pressAddServer(const EditContext& context, model::PartIndex part) {
     const std::string& name = headerIn(context).parts[part].name;
     if (context.isSetUp || (context.canChangeHeader && world.now() == lockstep::Time()))
         return {addServerEdit(name, world.parts[part].settings.servers)};
-    return {{{"add " + name}}};
+    return {actionEdit({topicAction(model::DesignVerb::add), name})};
 }
 
 }  // namespace lockstep::figures::design

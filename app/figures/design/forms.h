@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "design/flow.h"
-#include "figures/form.h"
+#include "figures/controls.h"
 #include "kernel/topic.h"
 
 namespace lockstep::figures::design {
@@ -31,6 +31,7 @@ bool canAddServer(const EditContext& context, model::PartIndex part);
 Response openArrow(const EditContext& context, model::ArrowIndex arrow);
 Response openPart(const EditContext& context, model::PartIndex part);
 Response openServer(const EditContext& context, model::Target server);
+std::optional<QuickAction> quickActionAt(const EditContext& context, model::Target server);
 Response pressInsert(const EditContext& context, model::ArrowIndex arrow);
 Response pressCallPart(const EditContext& context, model::PartIndex part);
 Response pressAddServer(const EditContext& context, model::PartIndex part);

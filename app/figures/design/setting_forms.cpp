@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "design/topic.h"
 #include "figures/design/edits.h"
+#include "figures/header_edits.h"
 #include "kernel/parts.h"
 #include "lesson/sandbox.h"
 
@@ -135,7 +136,7 @@ public:
         const std::string owner = ownerName(owner_, context_.world->setup().scenario);
         const std::string written = toText(dial, {value->low, value->high});
         if (context_.isSetUp || dial.headOnly) return ownedSettingEdit(setting, owner, written);
-        return {{setting + ' ' + owner + ' ' + written}};
+        return actionEdit(settingAction(topic_, dial, *value, &context_.world->setup()));
     }
 
 private:

@@ -5,8 +5,10 @@
 
 #include <algorithm>
 
+#include "figures/controls.h"
 #include "figures/retry/scene.h"
 #include "retry/dependency.h"
+#include "retry/topic.h"
 
 namespace lockstep::figures::retry {
 namespace {
@@ -292,6 +294,12 @@ Panel graphPanel(const Moment& moment, const ViewState& view, const Scene& scene
     // While a call travels, its token has the label.
     if (layers == 1 && (world.settings.arrivals || scene.moment.step == moment.step))
         labelLink(graph.links.front(), scene);
+    if (view.controls) {
+        const bool isUp = world.health != core::Health::down && world.health != core::Health::hangs;
+        (*view.controls)[layerId(world, layers)].quickAction =
+            QuickAction{isUp ? "Click to stop" : "Click to start",
+                        topicAction(isUp ? core::RetryVerb::down : core::RetryVerb::up)};
+    }
     return stationPanel("graph", std::move(graph), moment, view, Dock::top);
 }
 

@@ -7,7 +7,6 @@
 #include "base/message.h"
 #include "figures/header_edits.h"
 #include "figures/ring/scene.h"
-#include "kernel/words.h"
 #include "ring/givens.h"
 #include "ring/topic.h"
 
@@ -111,14 +110,15 @@ Edit RingEdits::addServer(Position position) const {
                     writeLayout(scenario, server, points);
                 }};
     }
-    if (!hasRing()) return {{"add " + quotedWord(server.name)}};
-    return {{"add-at " + quotedWord(server.name) + ' ' + written(position) +
-             (server.layout.isComplete ? "" : ",auto")}};
+    if (!hasRing()) return actionEdit({topicAction(protocol::RingVerb::add), server.name});
+    return actionEdit({topicAction(protocol::RingVerb::addAt), server.name,
+                       written(position) + (server.layout.isComplete ? "" : ",auto")});
 }
 
 Edit RingEdits::removeServer(ServerIndex server) const {
     const std::string summary = "Remove " + setup_->label(name(server));
-    if (!isSetUp_) return {{"remove " + quotedWord(name(server))}, {}, summary};
+    if (!isSetUp_)
+        return actionEdit({topicAction(protocol::RingVerb::remove), name(server)}, summary);
     if (placement_->servers.size() == 1)
         return {{}, {}, summary, "The starting state needs at least one server."};
     return {{},
@@ -134,8 +134,9 @@ Edit RingEdits::movePoint(const RingPoint& point, Position to) const {
     if (!isSetUp_) {
         const std::string option =
             point.number == 0 ? "" : " point=" + std::to_string(point.number);
-        return {
-            {"move " + quotedWord(name(point.server)) + ' ' + written(to) + option}, {}, summary};
+        return actionEdit(
+            {topicAction(protocol::RingVerb::move), name(point.server), written(to) + option},
+            summary);
     }
     protocol::PointLayout layout = placement_->servers[point.server].layout;
     layout.pin(point.number, to);

@@ -5,7 +5,7 @@
 #include "drawing/bounds.h"
 #include "figures/ring/edits.h"
 #include "figures/ring/scene.h"
-#include "kernel/words.h"
+#include "ring/topic.h"
 
 namespace lockstep::figures::ring {
 namespace {
@@ -66,6 +66,10 @@ std::string nearestKey(const protocol::Placement& placement, protocol::Position 
     return keys.names.name(nearest);
 }
 
+Edit lookUpEdit(const std::string& key) {
+    return actionEdit({topicAction(protocol::RingVerb::lookup), key}, "Look up");
+}
+
 void addKeyButtons(Form& menu, const RingEdits& edits, const std::string& key) {
     menu.title = edits.label(key);
     const auto move = [edits, key](protocol::Position to) { return edits.moveKey(key, to); };
@@ -120,12 +124,12 @@ private:
         Control& control = controls_[mark.id];
         if (!scene_.isSetUp) {
             control.hint = "Click to look up this key.";
-            control.click = [key](Point) { return Response{{{"lookup " + quotedWord(key)}}}; };
+            control.click = [key](Point) { return Response{lookUpEdit(key)}; };
             control.extendMenu = [key, label = scene_.label(key)](Form& menu) {
                 menu.title = label;
-                menu.buttons.push_back(editButton({{"lookup " + quotedWord(key)}, {}, "Look up"}));
-                menu.buttons.push_back(
-                    editButton({{"trace " + quotedWord(key)}, {}, "Look up step by step"}));
+                menu.buttons.push_back(editButton(lookUpEdit(key)));
+                menu.buttons.push_back(editButton(actionEdit(
+                    {topicAction(protocol::RingVerb::trace), key}, "Look up step by step")));
             };
             return;
         }
@@ -194,7 +198,7 @@ private:
         Control& control =
             addCircleTarget("key-track", pointer_.face.radius - keyRow, "The circle of keys.");
         const auto lookUp = [edits = edits_](protocol::Position at) {
-            return Edit{{"lookup " + quotedWord(nearestKey(edits.placement(), at))}};
+            return lookUpEdit(nearestKey(edits.placement(), at));
         };
         control.hint = "Click to look up the nearest key.";
         control.cursor = Cursor::hand;

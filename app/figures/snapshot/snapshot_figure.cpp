@@ -6,7 +6,7 @@
 #include "figures/kit/given_editor.h"
 #include "figures/kit/legend.h"
 #include "figures/snapshot/scene.h"
-#include "kernel/words.h"
+#include "snapshot/topic.h"
 
 namespace lockstep::figures::snapshot {
 namespace {
@@ -51,10 +51,10 @@ CardGraph::Card processCard(const bank::World& world, ServerId id) {
 CardGraph::Channel channelOf(const StepOf<bank::World>& step, ServerId from, ServerId to) {
     const auto& recorded = step.after.at(to).recorded;
     const bool isOpen = recorded && recorded->awaited.contains(from);
-    const Edit send{
-        {"transfer " + quotedWord(step.name(from)) + ' ' + quotedWord(step.name(to)) + " 10"},
-        {},
-        "Send $10 from " + step.label(from) + " to " + step.label(to)};
+    Action transfer = topicAction(bank::BankVerb::transfer, from, to);
+    transfer.n = 10;
+    const Edit send =
+        actionEdit(transfer, "Send $10 from " + step.label(from) + " to " + step.label(to));
     return {
         from.index, to.index, progress(recorded.has_value(), isOpen, "SERVER.awaiting"), {send}};
 }

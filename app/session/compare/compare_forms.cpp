@@ -159,8 +159,9 @@ std::string lineOf(const Offer& offer, const Timeline& run) {
             values.push_back(field.value);
         response.edit = response.form->submit(values, 0);
     }
-    return response.edit.actions.empty() ? toText(offer, run.topic().info(), run.setup()).line()
-                                         : response.edit.actions.front();
+    const TopicInfo& topic = run.topic().info();
+    if (response.edit.actions.empty()) return toText(offer, topic, run.setup()).line();
+    return toText(response.edit.actions.front().in(run.setup()), topic, run.setup());
 }
 
 Form targetMenu(CompareController& controller, const SandboxAction& action) {

@@ -74,7 +74,7 @@ figures::FormField fieldForInput(const Input& input, const std::string& value, c
 }
 
 figures::Edit editForInputs(const std::string& start, const std::vector<Input>& inputs,
-                            InputValues values, const Setup& setup) {
+                            InputValues values, const TopicInfo& topic, const Setup& setup) {
     figures::Edit edit;
     for (std::size_t i = 0; i < inputs.size(); ++i) {
         const Input::Kind kind = inputs[i].kind;
@@ -88,8 +88,13 @@ figures::Edit editForInputs(const std::string& start, const std::vector<Input>& 
             break;
         }
     }
-    edit.actions = {start + writeInputs(inputs, values, edit.error)};
-    return edit.error.empty() ? edit : figures::rejected(edit.error);
+    const std::string line = start + writeInputs(inputs, values, edit.error);
+    if (!edit.error.empty()) return figures::rejected(edit.error);
+    Fault error;
+    const auto written = parseAction(line, topic, setup, error);
+    if (!written) return figures::rejected(error.message);
+    edit.actions = {written->action};
+    return edit;
 }
 
 class ActionFormBuilder {
@@ -136,14 +141,14 @@ public:
                 form.details.emplace_back(inputs_[i].label, setup.label((*defaults)[i]));
             }
         }
-        if (asked.empty()) return {editForInputs(start_, inputs_, *defaults, setup)};
-        form.submit = [start = start_, inputs = inputs_, asked, preset = *defaults,
+        if (asked.empty()) return {editForInputs(start_, inputs_, *defaults, topic_, setup)};
+        form.submit = [start = start_, inputs = inputs_, asked, preset = *defaults, topic = &topic_,
                        names = timeline_.world().sharedSetup()](const figures::FormValues& entered,
                                                                 std::size_t) {
             InputValues values = preset;
             for (std::size_t i = 0; i < asked.size(); ++i)
                 values[asked[i]] = entered[i];
-            return editForInputs(start, inputs, values, *names);
+            return editForInputs(start, inputs, values, *topic, *names);
         };
         return figures::showForm(std::move(form));
     }
@@ -303,11 +308,7 @@ private:
 
 figures::Response responseTo(const Offer& offer, const Timeline& timeline, const FormGuide& guide) {
     if (!offer.refusal.empty()) return {figures::rejected(offer.refusal)};
-    if (offer.open.empty()) {
-        figures::Response response;
-        response.edit.actions = {toText(offer.action, timeline.topic().info(), timeline.setup())};
-        return response;
-    }
+    if (offer.open.empty()) return {figures::actionEdit(offer.action)};
     if (offer.action.verb == Verb::partition) return figures::showForm(partitionForm(timeline));
     figures::Response response = ActionFormBuilder(offer, timeline, guide).build();
     const std::string note =

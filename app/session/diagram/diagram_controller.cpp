@@ -18,16 +18,6 @@
 #include "session/task/sheet_input.h"
 
 namespace lockstep::session {
-namespace {
-
-// Links and marks such as a hash ring are as large as the background that they are drawn on.
-bool isClickableItem(const ScenePointer& scene, const drawing::Mark& mark) {
-    if (mark.id.empty() || mark.role == drawing::Role::link) return false;
-    const figures::Control control = controlFor(scene, &mark, {});
-    return control.click ? !control.needsPosition : hasMenu(*scene, mark);
-}
-
-}  // namespace
 
 struct DiagramController::State {
     explicit State(Simulation& owner) : simulation(owner), builder(owner) {}
@@ -46,14 +36,18 @@ struct DiagramController::State {
         return error;
     }
 
-    // A name is in the middle of its node, where the first click in a run has to open the menu.
+    // Whether the item's form is open, or was until the press of the current click.
+    bool hasFormOpen(const std::string& item) const {
+        return (form ? form->item : dismissedItem) == item;
+    }
+
+    // A name is in the middle of its node, where a click in a run has another meaning.
     bool renamesOnClick(const drawing::Mark& mark, drawing::Point at) {
         const ScenePointer current = scene();
         const figures::Control* own = current->ownControl(mark);
         const drawing::Rect name = current->nameBounds(mark);
-        const bool isSelected = (form ? form->item : dismissedItem) == mark.id.key();
         return current->controls.canChangeHeader && !(own && own->click) && !name.isEmpty() &&
-               contains(name, at) && (current->isSetUp || isSelected);
+               contains(name, at) && (current->isSetUp || hasFormOpen(mark.id.key()));
     }
 
     // An in-place form covers its cell or its node's name, wherever the layout has put it.
@@ -194,6 +188,8 @@ DiagramController::Hover DiagramController::hover(drawing::Point at, double slop
     if (mark && state_->renamesOnClick(*mark, at))
         return {item, figures::Cursor::text, "Click to rename."};
     const figures::Control control = controlFor(scene, mark, at);
+    if (!state_->hasFormOpen(item) && allowsQuickAction(control, simulation_))
+        return {item, control.cursor, quickActionHint(control)};
     return {item, control.cursor, control.hint};
 }
 
@@ -276,6 +272,13 @@ void DiagramController::click(const std::string& item, std::optional<drawing::Po
     const drawing::Mark mark = markWithKey(*scene, item);
     if (at && state_->renamesOnClick(mark, *at)) return rename(item);
     const figures::Control control = controlFor(scene, mark.id.empty() ? nullptr : &mark, at);
+    const bool isQuick =
+        at && !state_->hasFormOpen(item) && allowsQuickAction(control, simulation_);
+    state_->dismissedItem.clear();
+    if (isQuick) {
+        beginInteraction();
+        return respond({figures::actionEdit(control.quickAction->action)});
+    }
     if (at && takesBackgroundClick && !isClickableItem(scene, mark) &&
         takesBackgroundClick(control.click || hasMenu(*scene, mark)))
         return;

@@ -58,7 +58,8 @@ public:
     void cancelDrag();
     bool isDragging() const;
 
-    // Without a point, these come from the keyboard. An empty item is the background.
+    // Without a point, these come from the keyboard. An empty item is the background. A click with
+    // a point does the item's quick action if it has one, and Enter opens its menu or form.
     void click(const std::string& item, std::optional<drawing::Point> at = {});
     void openMenu(const std::string& item, std::optional<drawing::Point> at = {},
                   const std::vector<std::string>& selectedServers = {});

@@ -9,6 +9,8 @@
 #include "session/diagram/item_menu.h"
 #include "session/diagram/message_labels.h"
 #include "session/diagram/partition_gestures.h"
+#include "session/run/simulation.h"
+#include "session/task/goal_controls.h"
 
 namespace lockstep::session {
 namespace {
@@ -74,12 +76,11 @@ figures::Control messageControl(const ScenePointer& scene, const drawing::Mark& 
         if (distance(from, to) < reach) return {{}, {}, hint};
         if (distanceTo(*receiver, to) < reach || (lane && distanceTo(*lane, to) < reach)) {
             if (!refusal.empty()) return figures::rejected(refusal);
-            return {
-                {"deliver " + std::to_string(id)},
-                {},
+            return figures::actionEdit(
+                Action{Verb::deliver, {}, {}, id, 0},
                 text::message(arrives ? labels.dragSummary
                                       : "{receiver} is unreachable, so the message will be lost",
-                              {{"receiver", label}})};
+                              {{"receiver", label}}));
         }
         if (isAtNode(*scene, to, reach)) {
             return {{},
@@ -88,15 +89,17 @@ figures::Control messageControl(const ScenePointer& scene, const drawing::Mark& 
         }
         if (distanceToSegment(to, from, boundsOf(*receiver).center()) < dropDistance)
             return {{}, {}, hint};
-        return {{"drop " + std::to_string(id)}, {}, "Drop the message"};
+        return figures::actionEdit(Action{Verb::drop, {}, {}, id, 0}, "Drop the message");
     };
     return control;
 }
 
 figures::Control defaultControl(const ScenePointer& scene, const drawing::Mark& mark) {
     if (scene->isPartitionLine(mark)) {
-        return {"Click to heal the network.", figures::Cursor::hand,
-                [](drawing::Point) { return figures::Response{{{"heal"}}}; }};
+        return {
+            "Click to heal the network.", figures::Cursor::hand, [](drawing::Point) {
+                return figures::Response{figures::actionEdit(Action{Verb::healAll, {}, {}, 0, 0})};
+            }};
     }
     const MarkMeaning meaning = meaningOf(mark.id, scene->timeline->setup());
     if (meaning.kind == MarkMeaning::Kind::message && scene->hasNetwork())
@@ -114,6 +117,19 @@ figures::Control defaultControl(const ScenePointer& scene, const drawing::Mark& 
         return moveAcrossPartition(*scene, server, scene->toFigure(drag.to()));
     };
     return control;
+}
+
+std::optional<figures::QuickAction> defaultQuickAction(const DiagramScene& scene,
+                                                       const drawing::Mark& mark) {
+    const AnyWorld& world = scene.timeline->world();
+    const MarkMeaning meaning = meaningOf(mark.id, world.setup());
+    if (meaning.kind == MarkMeaning::Kind::message && scene.hasNetwork())
+        return figures::QuickAction{"Click to drop · Drag to the receiver",
+                                    Action{Verb::drop, {}, {}, meaning.message, 0}};
+    const bool isServer = meaning.kind == MarkMeaning::Kind::server && mark.id.kind() == "server" &&
+                          meaning.a.index < world.serverCount();
+    if (!isServer || scene.isSetUp || !scene.timeline->topic().info().machines) return std::nullopt;
+    return figures::crashOrRestart(meaning.a, world.up(meaning.a));
 }
 
 figures::Control backgroundControl(const ScenePointer& scene) {
@@ -144,11 +160,15 @@ void inheritDrag(figures::Control& control, const figures::Control& fallback) {
 figures::Control controlFor(const ScenePointer& scene, const drawing::Mark* mark,
                             std::optional<drawing::Point> at) {
     figures::Control control = mark ? defaultControl(scene, *mark) : figures::Control{};
+    if (mark) control.quickAction = defaultQuickAction(*scene, *mark);
     if (const figures::Control* own = mark ? scene->ownControl(*mark) : nullptr) {
         figures::Control combined = *own;
         inheritDrag(combined, control);
         if (!own->click) combined.click = control.click;
-        if (!own->click && own->hint.empty()) combined.hint = control.hint;
+        // A topic that says what its item does has a better use for it than the default.
+        if (own->click || !own->hint.empty()) return combined;
+        combined.hint = control.hint;
+        if (!own->quickAction) combined.quickAction = control.quickAction;
         return combined;
     }
     if (!at || (mark && mark->id.kind() == "server")) return control;
@@ -158,6 +178,32 @@ figures::Control controlFor(const ScenePointer& scene, const drawing::Mark* mark
     if (!mark || (area && control.cursor == figures::Cursor::arrow)) return behind;
     inheritDrag(control, behind);
     return control;
+}
+
+bool isClickableItem(const ScenePointer& scene, const drawing::Mark& mark) {
+    if (mark.id.empty() || mark.role == drawing::Role::link) return false;
+    const figures::Control control = controlFor(scene, &mark, {});
+    return control.click ? !control.needsPosition : hasMenu(*scene, mark);
+}
+
+bool allowsQuickAction(const figures::Control& control, const Simulation& simulation) {
+    if (!control.quickAction) return false;
+    const Timeline& timeline = simulation.run.timeline();
+    const Action action = control.quickAction->action.in(timeline.setup());
+    if (!timeline.world().refusal(action).empty()) return false;
+    const LessonFlow& flow = simulation.flow;
+    if (flow.isPresenting() || !(flow.showsLessonDiagram() || flow.isInGoal())) return true;
+    const auto& guide = simulation.diagram.formGuide;
+    const lesson::Goal* goal = guide ? guide().goal : nullptr;
+    if (!goal) return false;
+    const std::vector<lesson::Tool> tools = toolsForGoal(*goal, timeline.topic().info());
+    return std::any_of(tools.begin(), tools.end(), [&](const lesson::Tool& tool) {
+        return tool.kind == lesson::Tool::Kind::action && tool.verb == action.verb;
+    });
+}
+
+std::string quickActionHint(const figures::Control& control) {
+    return text::message("{click} · Right-click for more", {{"click", control.quickAction->hint}});
 }
 
 }  // namespace lockstep::session

@@ -10,8 +10,6 @@
 #include "figures/catalog.h"
 #include "figures/header_edits.h"
 #include "kernel/input.h"
-#include "kernel/words.h"
-#include "session/run/run_editor.h"
 
 namespace lockstep::session {
 namespace {
@@ -22,22 +20,12 @@ const VerbSpec* joiningVerbOf(const TopicInfo& topic) {
     return nullptr;
 }
 
-// Plays a line on a scratch world. Returns an error message, which is empty on success.
-std::string tryLine(const std::string& line, const TopicInfo& topic, AnyWorld& world) {
-    std::string error;
-    if (const auto action = possibleAction(line, topic, world, error)) world.play(*action, nullptr);
-    return error;
-}
-
-// The arguments after the new server's name, as the verb's form would suggest them.
-std::string defaultJoinArguments(const VerbSpec& verb, const TopicInfo& topic,
-                                 const AnyWorld& world) {
-    const auto inputs = Inputs::of(world, topic, topicAction(&verb - topic.verbs.data()), 1);
-    InputValues values;
-    for (const Input& input : inputs)
-        values.push_back(input.values.empty() ? "" : input.values.front());
-    std::string ignored;
-    return writeInputs(inputs, values, ignored);
+// A verb takes a node either by its id or, if any name can join, as a word.
+figures::EditAction actionOnNode(const VerbSpec& verb, const std::string& name,
+                                 const Timeline& timeline) {
+    const Action action = topicAction(&verb - timeline.topic().info().verbs.data());
+    if (verb.shape.front() != Argument::server) return {action, name};
+    return Action{action.verb, *timeline.setup().find(name), {}, 0, 0};
 }
 
 void addNodeToHeader(Scenario& header, const TopicInfo& topic) {
@@ -46,10 +34,11 @@ void addNodeToHeader(Scenario& header, const TopicInfo& topic) {
     own && own->editor.addNode ? own->editor.addNode(header) : figures::addNode(header);
 }
 
-// Lets the next server join a scratch world that has the servers in `names`.
-figures::Edit tryJoin(const VerbSpec& verb, const TopicInfo& topic, AnyWorld& world,
-                      std::vector<std::string>& names) {
+// The action that lets the next server join, or why none can.
+figures::Edit joinEdit(const VerbSpec& verb, const Timeline& timeline,
+                       const std::vector<std::string>& members) {
     constexpr int maxAttempts = 200;
+    const AnyWorld& world = timeline.world();
     const Scenario& header = world.setup().scenario;
     std::vector<std::string> candidates;
     if (verb.shape.front() == Argument::server) {
@@ -63,65 +52,20 @@ figures::Edit tryJoin(const VerbSpec& verb, const TopicInfo& topic, AnyWorld& wo
         for (int i = 0; i < maxAttempts; ++i)
             candidates.push_back(taken.emplace_back(figures::nextName(taken)));
     }
-    const std::string arguments = defaultJoinArguments(verb, topic, world);
     std::string firstError;
     for (const std::string& name : candidates) {
-        if (std::count(names.begin(), names.end(), name) > 0) continue;
-        const std::string line = verb.name + (' ' + quotedWord(name)) + arguments;
-        const std::string error = tryLine(line, topic, world);
-        if (error.empty()) {
-            names.push_back(name);
-            return {{line}};
+        if (std::count(members.begin(), members.end(), name) > 0) continue;
+        figures::EditAction join = actionOnNode(verb, name, timeline);
+        // A second word, such as a position on a ring, is what the verb's form would suggest.
+        if (!join.textN.empty() && verb.shape.size() > 1) {
+            const auto inputs = Inputs::of(world, timeline.topic().info(), join.action, 1);
+            if (!inputs.empty() && !inputs[0].values.empty()) join.textM = inputs[0].values[0];
         }
+        const std::string error = world.refusal(join.in(world.setup()));
+        if (error.empty()) return figures::actionEdit(std::move(join));
         if (firstError.empty()) firstError = error;
     }
     return figures::rejected(firstError.empty() ? "no more servers can join this run" : firstError);
-}
-
-// The actions that lead to this many servers, or why there are none.
-figures::Edit resizeActions(const Timeline& timeline, const lesson::Sandbox& content,
-                            std::size_t count) {
-    const TopicInfo& topic = timeline.topic().info();
-    const VerbSpec* verb = joiningVerbOf(topic);
-    std::vector<std::string> names = currentServers(timeline, content);
-    if (!verb || (count < names.size() && content.membersFact.empty())) return {};
-    const auto world = timeline.world().clone();
-    figures::Edit edit;
-    while (names.size() < count) {
-        figures::Edit join = tryJoin(*verb, topic, *world, names);
-        if (!join.error.empty()) return join;
-        edit.actions.push_back(join.actions.front());
-    }
-    for (; names.size() > count; names.pop_back()) {
-        edit.actions.push_back("remove " + quotedWord(names.back()));
-        std::string error = tryLine(edit.actions.back(), topic, *world);
-        if (!error.empty()) return figures::rejected(std::move(error));
-    }
-    return edit;
-}
-
-// In some topics, a node can be declared in the header and join the run later.
-figures::Edit declareAndJoin(const Timeline& timeline, std::size_t count) {
-    const auto& options = timeline.topic().info().givens;
-    const auto startsOutside = [](const GivenSpec& option) {
-        return std::string_view(option.form) == "joined=no";
-    };
-    if (std::none_of(options.begin(), options.end(), startsOutside)) return {};
-    Scenario larger = timeline.setup().scenario;
-    std::vector<std::string> names;
-    figures::Edit edit;
-    while (larger.servers.size() < count) {
-        figures::addNode(larger);
-        edit.actions.push_back("join " +
-                               quotedWord(names.emplace_back(larger.servers.back().name)));
-    }
-    edit.change = [names](Scenario& header) {
-        for (const std::string& name : names) {
-            header.servers.push_back({name});
-            figures::setGiven(header, name, "joined", "no");
-        }
-    };
-    return edit;
 }
 
 // The value of the topic's count setting, or 0 if it has none.
@@ -137,8 +81,8 @@ std::int64_t countedNodes(const DiagramScene& scene) {
 figures::Edit countEdit(const DiagramScene& scene, std::int64_t count) {
     const std::string name = scene.topic->editor.countSetting;
     const std::string value = std::to_string(count);
-    if (!scene.isSetUp) return {{name + ' ' + value}};
-    return {{}, [name, value](Scenario& header) { figures::setSetting(header, name, value); }};
+    return scene.isSetUp ? figures::settingEdit(name, value)
+                         : figures::settingActionEdit(scene.timeline->topic().info(), name, value);
 }
 
 }  // namespace
@@ -177,22 +121,14 @@ std::vector<std::string> currentServers(const Timeline& timeline, const lesson::
     return names;
 }
 
-figures::Edit resizeEdit(const Timeline& timeline, const lesson::Sandbox& content, int count) {
+figures::Edit resizeEdit(const TopicInfo& topic, int count) {
     const auto wanted = static_cast<std::size_t>(std::max(count, 1));
-    figures::Edit edit;
-    if (timeline.step() > 0) {
-        edit = resizeActions(timeline, content, wanted);
-        if (edit.error.empty() && edit.actions.empty()) edit = declareAndJoin(timeline, wanted);
-        if (!edit.actions.empty()) return edit;
-    }
-    const auto change = [wanted, topic = &timeline.topic().info()](Scenario& header) {
-        for (std::size_t n = header.servers.size(); n > wanted; --n)
-            figures::removeNode(header, std::string(header.servers.back().name), *topic);
-        for (std::size_t n = header.servers.size(); n < wanted; ++n)
-            addNodeToHeader(header, *topic);
-    };
-    if (edit.error.empty()) return {{}, change};
-    return {{}, change, text::message("Not possible now: {reason}.", {{"reason", edit.error}})};
+    return {{}, [wanted, &topic](Scenario& header) {
+                for (std::size_t n = header.servers.size(); n > wanted; --n)
+                    figures::removeNode(header, std::string(header.servers.back().name), topic);
+                for (std::size_t n = header.servers.size(); n < wanted; ++n)
+                    addNodeToHeader(header, topic);
+            }};
 }
 
 bool hasVariableNodes(const DiagramScene& scene) {
@@ -213,20 +149,24 @@ figures::Edit addNodeEdit(const DiagramScene& scene) {
     const Timeline& timeline = *scene.timeline;
     if (const std::int64_t count = countedNodes(scene)) return countEdit(scene, count + 1);
     const TopicInfo& topic = timeline.topic().info();
-    const lesson::Sandbox& content = lesson::builtInSandbox(topic.id);
-    const std::size_t count = currentServers(timeline, content).size();
+    const std::vector<std::string> members =
+        currentServers(timeline, lesson::builtInSandbox(topic.id));
     const VerbSpec* verb = scene.isSetUp ? nullptr : joiningVerb(scene);
     // Where servers of any name come and go, as on a hash ring, adding one is the experiment.
-    if (verb && verb->shape.front() != Argument::server) {
-        figures::Edit edit = resizeActions(timeline, content, count + 1);
-        if (edit.error.empty()) return edit;
-    }
-    if (std::cmp_greater_equal(count, topic.mostServers)) {
+    const bool joins = verb && (timeline.step() > 0 || verb->shape.front() != Argument::server);
+    const figures::Edit join = joins ? joinEdit(*verb, timeline, members) : figures::Edit{};
+    if (!join.isEmpty()) return join;
+    if (std::cmp_greater_equal(members.size(), topic.mostServers)) {
         return figures::rejected(
             text::message("This topic supports at most {nodes}.",
                           {{"nodes", text::count(topic.mostServers, "node")}}));
     }
-    if (verb) return resizeEdit(timeline, content, static_cast<int>(count) + 1);
+    if (verb) {
+        figures::Edit edit = resizeEdit(topic, static_cast<int>(members.size()) + 1);
+        if (joins)
+            edit.summary = text::message("Not possible now: {reason}.", {{"reason", join.error}});
+        return edit;
+    }
     if (scene.topic->editor.addNode) return {{}, scene.topic->editor.addNode};
     return {{}, [](Scenario& header) { figures::addNode(header); }};
 }
@@ -239,12 +179,16 @@ figures::Edit removeNodeEdit(const DiagramScene& scene, const std::string& name)
             return figures::rejected("only the last one can be removed");
         return count > 1 ? countEdit(scene, count - 1) : figures::rejected("it is the only one");
     }
-    if (const VerbSpec* verb = scene.isSetUp ? nullptr : joiningVerb(scene)) {
-        const std::string line = "remove " + quotedWord(name);
-        const std::string error = refusalOfLine(line, timeline);
+    for (const VerbSpec& verb : timeline.topic().info().verbs) {
+        if (scene.isSetUp || !joiningVerb(scene) || verb.name != std::string_view("remove"))
+            continue;
+        const bool takesServer = verb.shape.front() == Argument::server;
+        if (takesServer && !server) return {};
+        figures::Edit edit = figures::actionEdit(actionOnNode(verb, name, timeline));
+        edit.error = timeline.world().refusal(edit.actions.front().in(timeline.setup()));
+        if (!takesServer) return edit;
         // An action that takes a server is in the node's menu already.
-        if (verb->shape.front() != Argument::server) return {{line}, {}, {}, error};
-        if (error.empty()) return {};
+        if (edit.error.empty()) return {};
     }
     const auto remove = scene.topic->editor.removeNode;
     const auto count = std::ssize(timeline.setup().scenario.servers);

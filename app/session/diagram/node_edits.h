@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Adds and removes nodes. During a run, this uses the topic's own action if it has one that is
-// possible now. Otherwise it changes the script header.
+// Adds and removes nodes. During a run, adding or removing one node uses the topic's own action if
+// that is possible now. Anything else changes the script header.
 #pragma once
 
 #include <string>
@@ -18,8 +18,8 @@ bool hasVariableNodes(const DiagramScene& scene);
 
 // The servers at the current step, including those that have joined.
 std::vector<std::string> currentServers(const Timeline& timeline, const lesson::Sandbox& content);
-// Adds servers, or removes the last ones, until there are `count`.
-figures::Edit resizeEdit(const Timeline& timeline, const lesson::Sandbox& content, int count);
+// Adds servers to the header, or removes the last ones, until it has `count`.
+figures::Edit resizeEdit(const TopicInfo& topic, int count);
 
 figures::Edit addNodeEdit(const DiagramScene& scene);
 // Has neither a change nor an error for a node that can never be removed, such as a client.

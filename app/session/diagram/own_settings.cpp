@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "figures/header_edits.h"
 #include "session/run/starting_state.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/sandbox/setting_scale.h"
@@ -23,12 +24,12 @@ struct OwnSetting {
     std::size_t field = 0;
 };
 
-figures::Edit editOwnSettings(const std::vector<OwnSetting>& changes,
+figures::Edit editOwnSettings(const std::vector<OwnSetting>& changes, const TopicInfo& topic,
                               const std::shared_ptr<const Setup>& setup, bool inHeader) {
     figures::Edit edit;
     if (!inHeader || changes.empty()) {
         for (const OwnSetting& own : changes)
-            edit.actions.push_back(own.dial->name + ' ' + toText(*own.dial, own.value, &*setup));
+            edit.actions.push_back(figures::settingAction(topic, *own.dial, own.value, &*setup));
         return edit;
     }
     edit.change = [changes, setup](Scenario& scenario) {
@@ -86,8 +87,8 @@ figures::Form ownSettingsForm(const Timeline& timeline, DialTarget target, bool 
             const std::string label = describeSetting(topic, dial).label;
             DialValue value = world.dial(i);
             if (const DurationRange* own = world.overrides().find(target)) {
-                const figures::Response reset{
-                    editOwnSettings({{&dial, {DialValue::unset, 0, target}}}, setup, inHeader)};
+                const figures::Response reset{editOwnSettings(
+                    {{&dial, {DialValue::unset, 0, target}}}, topic, setup, inHeader)};
                 form.buttons.push_back(
                     {text::message("Reset to {value}",
                                    {{"value", valueLabel(topic, dial, toText(dial, value))}}),
@@ -106,7 +107,7 @@ figures::Form ownSettingsForm(const Timeline& timeline, DialTarget target, bool 
         }
     }
     if (settings.empty()) return form;
-    form.submit = [=](const figures::FormValues& values, std::size_t changed) {
+    form.submit = [=, &topic](const figures::FormValues& values, std::size_t changed) {
         std::vector<OwnSetting> changes;
         for (const OwnSetting& own : settings) {
             std::string error;
@@ -114,7 +115,7 @@ figures::Form ownSettingsForm(const Timeline& timeline, DialTarget target, bool 
             if (!value) return figures::rejected(error);
             if (*value != own.value) changes.push_back({own.dial, *value});
         }
-        return editOwnSettings(changes, setup, inHeader);
+        return editOwnSettings(changes, topic, setup, inHeader);
     };
     return form;
 }

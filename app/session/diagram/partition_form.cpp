@@ -2,10 +2,9 @@
 // The form in which the user chooses the sides of a partition.
 #include <algorithm>
 #include <map>
+#include <memory>
 
-#include "base/text.h"
 #include "kernel/number.h"
-#include "kernel/words.h"
 #include "session/diagram/action_form.h"
 
 namespace lockstep::session {
@@ -17,24 +16,25 @@ constexpr std::size_t maxPartitionFields = 25;
 using NodeChoices = std::vector<figures::FormField::Choice>;
 
 figures::Edit partitionBySides(const NodeChoices& nodes, const figures::FormValues& sides,
-                               bool canHeal) {
-    std::map<std::string, std::string> groups;
+                               bool canHeal, const Setup& setup) {
+    std::map<std::string, std::vector<ServerId>> bySide;
     for (std::size_t i = 0; i < nodes.size(); ++i)
-        groups[sides[i]] += ' ' + quotedWord(nodes[i].value);
-    if (groups.size() < 2 && !canHeal)
-        return figures::rejected("Move at least one node to another side.");
-    std::vector<std::string> parts;
-    for (const auto& group : groups)
-        parts.push_back(group.second);
-    figures::Edit edit;
-    edit.actions = {parts.size() < 2 ? "heal" : "partition" + text::join(parts, " |")};
-    return edit;
+        bySide[sides[i]].push_back(*setup.find(nodes[i].value));
+    if (bySide.size() < 2) {
+        return canHeal ? figures::actionEdit(Action{Verb::healAll, {}, {}, 0, 0})
+                       : figures::rejected("Move at least one node to another side.");
+    }
+    std::vector<std::vector<ServerId>> groups;
+    for (const auto& side : bySide)
+        groups.push_back(side.second);
+    return figures::actionEdit(partition(groups, setup));
 }
 
-void askForNodeRange(figures::Form& form, const NodeChoices& nodes) {
+void askForNodeRange(figures::Form& form, const NodeChoices& nodes,
+                     const std::shared_ptr<const Setup>& setup) {
     for (const char* label : {"First node to cut off", "Last node to cut off"})
         form.fields.push_back({label, figures::FormField::Kind::choice, nodes[0].value, nodes});
-    form.submit = [nodes](const figures::FormValues& ends, std::size_t) {
+    form.submit = [nodes, setup](const figures::FormValues& ends, std::size_t) {
         figures::FormValues sides;
         std::ptrdiff_t passed = 0;
         for (const auto& node : nodes) {
@@ -42,7 +42,7 @@ void askForNodeRange(figures::Form& form, const NodeChoices& nodes) {
             sides.emplace_back(here > 0 || passed == 1 ? "2" : "1");
             passed += here;
         }
-        return partitionBySides(nodes, sides, false);
+        return partitionBySides(nodes, sides, false, *setup);
     };
 }
 
@@ -66,13 +66,14 @@ figures::FormValues partitionSides(const AnyWorld& world, const TopicInfo& topic
 
 figures::Form partitionForm(const Timeline& timeline) {
     const TopicInfo& topic = timeline.topic().info();
+    const std::shared_ptr<const Setup>& setup = timeline.world().sharedSetup();
     NodeChoices nodes;
     for (const ServerId id : serversInUse(timeline.world(), topic))
-        nodes.push_back({timeline.setup().name(id), timeline.setup().label(id)});
+        nodes.push_back({setup->name(id), setup->label(id)});
     figures::Form form{"Partition the network"};
     form.submitLabel = "Partition";
     if (nodes.size() > maxPartitionFields) {
-        askForNodeRange(form, nodes);
+        askForNodeRange(form, nodes, setup);
         return form;
     }
     const figures::FormValues sides = partitionSides(timeline.world(), topic);
@@ -85,8 +86,8 @@ figures::Form partitionForm(const Timeline& timeline) {
     for (std::size_t i = 0; i < nodes.size(); ++i)
         form.fields.push_back(
             {nodes[i].label, figures::FormField::Kind::choice, sides[i], choices});
-    form.submit = [nodes, used](const figures::FormValues& values, std::size_t) {
-        return partitionBySides(nodes, values, used > 1);
+    form.submit = [nodes, used, setup](const figures::FormValues& values, std::size_t) {
+        return partitionBySides(nodes, values, used > 1, *setup);
     };
     return form;
 }

@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "drawing/bounds.h"
 #include "kernel/offers.h"
-#include "script/action_text.h"
 
 namespace lockstep::session {
 namespace {
@@ -122,7 +121,8 @@ NodeGroup cutOff(const NodeGroup& group, const std::vector<Polyline>& centers,
 figures::Edit partitionEdit(std::vector<NodeGroup> groups, const Timeline& timeline) {
     constexpr std::size_t maxNamed = 6;
     std::erase(groups, NodeGroup{});
-    if (groups.size() < 2) return {{"heal"}, {}, "Heal the network"};
+    if (groups.size() < 2)
+        return figures::actionEdit(Action{Verb::healAll, {}, {}, 0, 0}, "Heal the network");
     std::vector<std::string> sides;
     for (NodeGroup& group : groups) {
         std::sort(group.begin(), group.end());
@@ -132,10 +132,9 @@ figures::Edit partitionEdit(std::vector<NodeGroup> groups, const Timeline& timel
         sides.push_back(group.size() > maxNamed ? text::count(group.size(), "node")
                                                 : text::join(labels, ", "));
     }
-    return {
-        {toText(partition(groups, timeline.setup()), timeline.topic().info(), timeline.setup())},
-        {},
-        text::message("Partition: {sides}", {{"sides", text::join(sides, " | ")}})};
+    return figures::actionEdit(
+        partition(groups, timeline.setup()),
+        text::message("Partition: {sides}", {{"sides", text::join(sides, " | ")}}));
 }
 
 }  // namespace

@@ -12,18 +12,10 @@
 namespace lockstep::session {
 namespace {
 
-// The duration of a `run` line, which is a script command but not an action.
-std::optional<Duration> waitingTime(std::string_view line) {
-    constexpr std::string_view command = "run ";
-    return line.starts_with(command) ? parseDuration(line.substr(command.size())) : std::nullopt;
-}
-
-std::string playEditLine(Simulation& simulation, const std::string& line) {
-    const auto wait = waitingTime(line);
-    if (!wait) return simulation.sandbox.act(line);
+std::string runFor(Run& run, Duration wait) {
     std::string error;
-    simulation.run.changeByHand(
-        [&](Timeline& timeline) { error = script::runGuarded(timeline, timeline.time() + *wait); });
+    run.changeByHand(
+        [&](Timeline& timeline) { error = script::runGuarded(timeline, timeline.time() + wait); });
     return error;
 }
 
@@ -67,10 +59,14 @@ std::optional<Action> possibleAction(const std::string& line, const TopicInfo& t
     return error.empty() ? action : std::nullopt;
 }
 
-std::string refusalOfLine(const std::string& line, const Timeline& timeline) {
+figures::Edit editForTypedLine(const std::string& line, const Timeline& timeline) {
+    constexpr std::string_view command = "run ";
+    if (const auto wait =
+            line.starts_with(command) ? parseDuration(line.substr(command.size())) : std::nullopt)
+        return {.wait = wait};
     std::string error;
-    possibleAction(line, timeline.topic().info(), timeline.world(), error);
-    return error;
+    const auto action = possibleAction(line, timeline.topic().info(), timeline.world(), error);
+    return action ? figures::actionEdit(*action) : figures::rejected(std::move(error));
 }
 
 bool allowsHeaderChanges(const Simulation& simulation) {
@@ -100,12 +96,11 @@ EditPreview previewEdit(const Simulation& simulation, const figures::Edit& edit)
     if (!result.error.empty() || edit.actions.empty()) return result;
     result.world = (result.timeline ? *result.timeline : run.timeline()).world().clone();
     if (!result.timeline) result.world->setNow(std::max(result.world->now(), run.shownTime()));
-    for (const std::string& line : edit.actions) {
-        if (waitingTime(line)) break;
-        const auto action =
-            possibleAction(line, run.timeline().topic().info(), *result.world, result.error);
-        if (!action) break;
-        result.world->play(*action, &result.events);
+    for (const figures::EditAction& one : edit.actions) {
+        const Action action = one.in(result.world->setup());
+        result.error = result.world->refusal(action);
+        if (!result.error.empty()) break;
+        result.world->play(action, &result.events);
     }
     return result;
 }
@@ -120,9 +115,9 @@ std::string applyEdit(Simulation& simulation, const figures::Edit& edit, bool is
         if (changesMoreThanLabels(edit, run.timeline()))
             return simulation.sandbox.changeHeader(edit);
         if (edit.change) relabelRun(run, edit);
-        for (const std::string& line : edit.actions)
-            if (error.empty()) error = playEditLine(simulation, line);
-        return error;
+        for (const figures::EditAction& action : edit.actions)
+            if (error.empty()) error = simulation.sandbox.act(action.in(run.timeline().setup()));
+        return error.empty() && edit.wait ? runFor(run, *edit.wait) : error;
     };
     return isSliderMove ? run.drag(work) : run.edit(work);
 }

@@ -26,8 +26,8 @@ struct EditPreview {
 // The action of a script line, or else nothing and the reason that it is not possible in `world`.
 std::optional<Action> possibleAction(const std::string& line, const TopicInfo& topic,
                                      const AnyWorld& world, std::string& error);
-// Why a script line cannot be played now; empty if it can.
-std::string refusalOfLine(const std::string& line, const Timeline& timeline);
+// Reads an action that the user has typed, or a command such as "run 1 s".
+figures::Edit editForTypedLine(const std::string& line, const Timeline& timeline);
 
 // False in a lesson, where a new header could solve a goal.
 bool allowsHeaderChanges(const Simulation& simulation);

@@ -55,10 +55,9 @@ Offer leastRecentlyUsed(std::vector<Offer> offers, const Timeline& timeline) {
     return offers.front();
 }
 
-// The script line for the next use, and the label of each alternative if there are several.
-std::vector<figures::FormField::Choice> defaultLines(const Offer& offer,
-                                                     const ActionDefaults& defaults,
-                                                     std::size_t uses, const Timeline& timeline) {
+// The offer for the next use, or one for each alternative. Impossible ones are left out.
+std::vector<Offer> defaultOffers(const Offer& offer, const ActionDefaults& defaults,
+                                 std::size_t uses, const Timeline& timeline) {
     std::optional<Fault> ignored;
     if (const auto words = splitWords(defaults.arguments, ignored); !words.empty()) {
         constexpr std::string_view counter = "{n}";
@@ -66,7 +65,11 @@ std::vector<figures::FormField::Choice> defaultLines(const Offer& offer,
         if (const std::size_t at = word.find(counter); at != std::string::npos)
             word.replace(at, counter.size(), std::to_string(uses + 1));
         const OfferText start = toText(offer, timeline.topic().info(), timeline.setup());
-        return {{start.given + ' ' + word, offer.label}};
+        std::string error;
+        const auto action = possibleAction(start.given + ' ' + word, timeline.topic().info(),
+                                           timeline.world(), error);
+        if (!action) return {};
+        return {{offer.label, *action}};
     }
     const auto form = responseTo(offer, timeline).form;
     if (!form || form->fields.empty()) return {};
@@ -84,13 +87,15 @@ std::vector<figures::FormField::Choice> defaultLines(const Offer& offer,
         choices.front().value = first.choices[uses % first.choices.size()].value;
     }
     if (choices.size() > maxQuickChoices) return {};
-    for (figures::FormField::Choice& choice : choices) {
+    std::vector<Offer> offers;
+    for (const figures::FormField::Choice& choice : choices) {
         values.front() = choice.value;
         const figures::Edit edit = form->submit(values, 0);
         if (edit.change || edit.actions.size() != 1) return {};
-        choice.value = edit.actions.front();
+        const Action action = edit.actions.front().in(timeline.setup());
+        if (timeline.world().refusal(action).empty()) offers.push_back({choice.label, action});
     }
-    return choices;
+    return offers;
 }
 
 }  // namespace
@@ -126,16 +131,11 @@ std::vector<Offer> withDefaultArguments(const std::vector<Offer>& offers,
     const std::size_t uses = usesSoFar(offers.front().action.verb, timeline);
     std::vector<Offer> complete;
     for (const Offer& offer : offers) {
-        const std::size_t before = complete.size();
-        if (offer.refusal.empty() && !offer.open.empty()) {
-            for (const auto& line : defaultLines(offer, defaults, uses, timeline)) {
-                std::string ignored;
-                const auto action =
-                    possibleAction(line.value, timeline.topic().info(), timeline.world(), ignored);
-                if (action) complete.push_back({line.label, *action});
-            }
-        }
-        if (complete.size() == before) complete.push_back(offer);
+        std::vector<Offer> filled;
+        if (offer.refusal.empty() && !offer.open.empty())
+            filled = defaultOffers(offer, defaults, uses, timeline);
+        if (filled.empty()) filled = {offer};
+        complete.insert(complete.end(), filled.begin(), filled.end());
     }
     return complete;
 }

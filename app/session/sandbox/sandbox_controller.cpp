@@ -148,8 +148,8 @@ std::string SandboxController::changeHeader(const figures::Edit& edit, bool mayR
             if (error.empty()) restartProposed.notify(edit);
             return error;
         }
-        for (const std::string& line : edit.actions)
-            if (error.empty()) error = run_.act(line);
+        for (const figures::EditAction& action : edit.actions)
+            if (error.empty()) error = run_.act(action.in(run_.timeline().setup()));
         return error;
     });
 }
@@ -331,14 +331,7 @@ int SandboxController::serverCount() const {
 
 std::string SandboxController::changeServerCount(int count) {
     if (count == serverCount()) return {};
-    const figures::Edit edit = resizeEdit(run_.timeline(), content(), count);
-    if (edit.change) return changeHeader(edit);
-    return run_.edit([&] {
-        std::string error;
-        for (const std::string& line : edit.actions)
-            if (error.empty()) error = run_.act(line);
-        return error;
-    });
+    return changeHeader(resizeEdit(run_.timeline().topic().info(), count), true);
 }
 
 }  // namespace lockstep::session

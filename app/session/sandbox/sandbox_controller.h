@@ -100,7 +100,7 @@ public:
     std::string changeSeed(std::string_view typed);
     // The number of servers at the current step.
     int serverCount() const;
-    // Existing servers keep their names.
+    // Starts over with this many servers, without asking. Those in the header keep their names.
     std::string changeServerCount(int count);
     std::string toggleFlaw(std::size_t index);
     // Playback pauses while a menu is open, so that its entries stay valid. It continues after

@@ -56,8 +56,8 @@ std::string SandboxController::rebuild(const figures::Edit& edit) {
     });
     run_.tell(rebuildNotice(edit.summary, hasStarted ? std::optional(now) : std::nullopt,
                             skipped.size()));
-    for (const std::string& line : edit.actions)
-        if (error.empty()) error = run_.act(line);
+    for (const figures::EditAction& action : edit.actions)
+        if (error.empty()) error = run_.act(action.in(timeline->setup()));
     return error;
 }
 

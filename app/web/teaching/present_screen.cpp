@@ -6,6 +6,7 @@
 #include "session/diagram/item_menu.h"
 #include "session/lesson/lesson_status.h"
 #include "session/playback/narration.h"
+#include "session/run/run_editor.h"
 #include "slides/image_header.h"
 #include "web/engine/rich_text.h"
 #include "web/teaching/export_files.h"
@@ -14,13 +15,13 @@ namespace lockstep::web {
 
 namespace {
 
-figures::Form typedActionForm() {
+figures::Form typedActionForm(const session::Run& run) {
     figures::Form form;
     form.title = "Type an action";
     form.fields.emplace_back().label = "Action, such as “run 1 s”";
     form.submitLabel = "Run";
-    form.submit = [](const figures::FormValues& values, std::size_t) {
-        return figures::Edit{values};
+    form.submit = [&run](const figures::FormValues& values, std::size_t) {
+        return session::editForTypedLine(values[0], run.timeline());
     };
     return form;
 }
@@ -147,7 +148,7 @@ void PresentScreen::runCommand(const std::string& id) {
         return isAsking ? prediction_.skip() : stage_.playback.play();
     }
     if (id == "setUp") return toggleSetUp();
-    if (id == "type") return stage_.diagram.respond(showForm(typedActionForm()));
+    if (id == "type") return stage_.diagram.respond(showForm(typedActionForm(stage_.run)));
     if (id == "world") return stage_.diagram.openMenu({});
     if (id == "partition" || id == "isolate" || id == "heal") changeNetwork(id);
 }

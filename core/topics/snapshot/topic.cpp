@@ -12,8 +12,6 @@
 namespace lockstep::snapshot {
 namespace {
 
-enum class BankVerb : std::uint8_t { snapshot, transfer, markers, random };
-
 void playSnapshot(World& world, const Action& action, const Playing& playing) {
     if (world.snapshot.number == 0 || world.at(action.a).recorded) {
         const std::uint32_t number = world.snapshot.number + 1;

@@ -7,6 +7,8 @@
 
 namespace lockstep::snapshot {
 
+enum class BankVerb : std::uint8_t { snapshot, transfer, markers, random };
+
 FactTable<World> facts();
 std::vector<GivenSpec> givens();
 
