@@ -129,7 +129,7 @@ void LiveDeck::layOutLiveRun(drawing::Size size) {
     const session::Cue* cue = simulation_.playback.cue();
     slide_ = titleSlide(cue ? cue->plainSentence() : "", {});
     slide_.layout = lesson::SlideLayout::wide;
-    pages_ = {{.size = size, .title = slide_.title}};
+    pages_ = {{size, 0, slide_.title, {}, {}}};
     Placement wanted = livePlacement(size, options_.needsColumn);
     wanted.labelPoints *= options_.zoom;
     // A "what if" opens with the settings beside it, which must not crowd out any panel.
@@ -360,7 +360,7 @@ bool LiveDeck::runCommand(std::string_view id) {
         {"last", [&] { player_.hasStops() ? player_.goTo(last) : run.goToTip(); }},
         {"startOver", [&] { player_.startOver(); }},
         {"next", [&] { player_.nextMilestone(); }},
-        {"previous", [&] { run.previousMilestone(); }},
+        {"previous", [&] { simulation_.playback.back(); }},
         {"faster", [&] { simulation_.playback.speed.faster(); }},
         {"slower", [&] { simulation_.playback.speed.slower(); }},
         {"black", [&] { player_.setBlack(!player_.view().isBlack); }},

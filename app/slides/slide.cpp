@@ -128,9 +128,8 @@ Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
     slide.run = run;
     slide.at = lesson::positionOf(*run);
     slide.view = view;
-    const bool isHidden =
-        narration.event && narration.event->sentence.flaw && session::hidesFlaws(view);
-    slide.title = isHidden ? "Watch this step closely." : narration.what;
+    const bool isHidden = session::isHidden(narration.event, view);
+    slide.title = isHidden ? session::hiddenEventText : narration.what;
     addPlain(slide.blocks, Block::Kind::lead, slide.title);
     // At the start, the narration only explains the window's controls.
     if (!view.isAsking && !isHidden && run->step() > 0) {

@@ -6,18 +6,34 @@
 
 #include "drawing/motion.h"
 #include "drawing/slide_page.h"
-#include "lesson/stopwatch.h"
-#include "session/playback/pacing.h"
+#include "session/playback/cue_table.h"
+#include "session/playback/motion.h"
 
 namespace lockstep::slides {
 namespace {
 
 // The audience waits this long for the picture to change, or half as long if it never does.
-constexpr double longestStillSeconds = session::projectedMilestoneSeconds + 0.5;
+constexpr double longestStillSeconds = session::longestMotionSeconds + 0.5;
 // The way is sampled, so that a long one does not delay the slide.
 constexpr double maxWaySamples = 24;
 
-double screenSeconds(const session::Beat& beat) { return beat.motion + beat.hold + beat.travel; }
+double screenSeconds(const session::Beat& beat) { return beat.motion + beat.travel; }
+
+// As a recording plays them, without the last step's own.
+std::vector<session::Beat> beatsOfWay(const Timeline& run, lesson::RunPosition from,
+                                      const lesson::RunPosition& to, const session::Pace& pace) {
+    session::CueTable cues(run, lesson::builtInSandbox(run.topic().info().id), {});
+    std::vector<session::Cue> stops = session::stopsBetween(cues, from.step, to.step, false);
+    stops.push_back({session::Cue::Source::step, to.branch, to.step, to.time});
+    std::vector<session::Beat> beats;
+    for (const session::Cue& stop : stops) {
+        const std::vector<session::Beat> leg = guidedBeats(run, from.step, from.time, stop, pace);
+        beats.insert(beats.end(), leg.begin(), leg.end());
+        from = {stop.branch, stop.step, stop.time};
+    }
+    if (beats.back().travel == 0) beats.pop_back();
+    return beats;
+}
 
 // A glow only says that something has happened, and not what.
 bool drawsSameState(const drawing::Figure& a, const drawing::Figure& b) {
@@ -61,21 +77,15 @@ bool playsUnseen(const lesson::RunPosition& from, const Slide& to, const Rendere
     if (!topic || from.branch != to.at.branch || from >= to.at) return false;
     if (to.view.figure) return true;
 
-    const session::Pace pace{.speed = topic->pace,
-                             .timeStep = topic->timeStep,
-                             .isProjected = true,
-                             .followsClock = topic->followsClock};
+    const session::Pace pace{.speed = topic->pace, .timeStep = topic->timeStep};
     lesson::moveTo(*to.run, to.at);
     const bool animates = hasAnimatedPanel(to.view);
     // The last step has no beat, but the slide waits for its animation, such as a burst's.
     if (!animates && topic->timeStep &&
         topic->timeStep(to.run->events(), to.run->world()).slow > longestStillSeconds)
         return true;
-    std::vector<session::Beat> beats = session::beatsBetween(*to.run, from, to.at, pace);
-    fitBeats(beats, pace, lesson::secondsToShow(beats.size(), to.at.time > from.time));
-    double total = 0;
-    for (const session::Beat& beat : beats)
-        total += screenSeconds(beat);
+    const std::vector<session::Beat> beats = beatsOfWay(*to.run, from, to.at, pace);
+    const double total = secondsOf(beats);
     if (total < longestStillSeconds / 2) return false;
 
     const Placement placement = to.placement.value_or(standardPlacement(drawing::slideSize));

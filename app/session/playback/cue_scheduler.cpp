@@ -94,7 +94,14 @@ void CueScheduler::addNotes() {
     for (; nextNote_ < notesAhead_.size(); ++nextNote_) {
         const std::size_t index = notesAhead_[nextNote_];
         if (notes_[index].step > step_) return;
-        cues_.push_back(cueOfNote(notes_, index));
+        Cue cue = cueOfNote(notes_, index);
+        // The note speaks for its picture. It is about the same thing, unless it says otherwise.
+        if (!cues_.empty() && cues_.back().step == step_ &&
+            cues_.back().source < Cue::Source::violation) {
+            if (cue.subjects.empty()) cue.subjects = cues_.back().subjects;
+            cues_.pop_back();
+        }
+        cues_.push_back(std::move(cue));
         isAuthored_ = !cues_.back().options.isAutomatic;
         wave_ = {};
         awaited_.reset();
@@ -138,14 +145,23 @@ bool CueScheduler::readStep() {
 void CueScheduler::schedule(const SituationPointer& begun, bool isAction) {
     const bool isFlying = !wave_.events.empty() && cues_.back().step + 1 == step_ &&
                           cues_.back().time < wave_.restsAt;
-    if (isFlying) cues_.back().time = std::min(world_->now(), wave_.restsAt);
+    // If this step has a cue, some motion is left for it.
+    if (isFlying) {
+        const Time earlier = cues_.back().time;
+        cues_.back().time = std::min(earlier + (world_->now() - earlier) * 2 / 3, wave_.restsAt);
+    }
     if (addViolation()) return;
     const bool isTold = isAction   ? addAction(begun)
                         : awaited_ ? addAnswer(false)
                                    : addEvents(begun);
     const bool hasAnswer = isTold && cues_.back().source == Cue::Source::answer;
     if (begun && !awaited_ && !hasAnswer) {
-        add(cueOfSituation(begun, *world_));
+        Cue cue = cueOfSituation(begun, *world_);
+        if (!cues_.empty() && cues_.back().sentence == cue.sentence) return;
+        add(std::move(cue));
+        restInFlight(begun->event, {{begun->event}, senderOf(begun->event), step_});
+        if (const auto told = told_.find(begun->event.kind); told != told_.end())
+            told->second.wave = wave_.origin;
     } else if (!isTold && isFlying) {
         letMessagesFly();
     }
@@ -182,9 +198,12 @@ bool CueScheduler::addAction(const SituationPointer& begun) {
         }
     }
     if (addAnswer(false)) return true;
-    // A situation such as "S1 crashes. The cluster has no leader." tells the action too.
+    // A situation such as "S1 crashes. The cluster has no leader." tells the action too, and so
+    // does one that is just what the action does.
     const std::string label = milestoneText(*main, world_->setup(), content_).label;
-    if (begun && !awaited_ && !label.empty() && begun->headline(*world_).starts_with(label))
+    if (begun && !awaited_ &&
+        ((!label.empty() && begun->headline(*world_).starts_with(label)) ||
+         (!isSharedEvent(*main->kind) && begun->ink() == drawing::Ink::accent)))
         return false;
     addEvent(*main, Cue::Source::action);
     // One of the topic's own actions is told by what it does.
@@ -240,8 +259,7 @@ bool CueScheduler::isWorthTelling(const Event& event) {
     if (!event.sentence.flaw && !isChance && told.telling != always &&
         (told.telling == never || !isDecisionEvent(event)))
         return false;
-    const bool isNews =
-        told.times < maxTellings && (told.times == 0 || told.wave != senderOf(event));
+    const bool isNews = told.times < maxTellings && told.wave != senderOf(event);
     return (isNews || joinsLastCue(event, Cue::Source::event)) &&
            isTrueIn(*world_, event, content_);
 }
@@ -253,8 +271,10 @@ bool CueScheduler::addEvents(const SituationPointer& begun) {
     if (std::ranges::any_of(worthy, isDecisionEvent))
         std::erase_if(worthy, [](const Event& one) { return one.kind == &network::lost; });
     const Event* main = mainEvent(worthy);
-    // A situation replaces the event that begins it, unless it is what follows from a milestone.
-    if (!main || (begun && !(begun->lasts() && main->kind->weight == Weight::milestone)))
+    // A situation replaces the event that begins it, unless it is the trouble that a milestone
+    // causes.
+    if (!main || (begun && !(begun->lasts() && begun->ink() == drawing::Ink::no &&
+                             main->kind->weight == Weight::milestone)))
         return false;
     const auto isEarlierDecision = [&](const Event& other) {
         return &other < main && other.kind != main->kind && other.kind->weight == Weight::milestone;
@@ -285,26 +305,33 @@ void CueScheduler::addEvent(const Event& event, Cue::Source source) {
     Cue cue = cueOfEvent(event, related, *world_, content_);
     cue.source = source;
 
-    // A milestone that a message has decided is about that message, not about those that follow.
+    add(std::move(cue));
+    restInFlight(event, std::move(wave));
+}
+
+// A milestone that a message has decided is about that message, not about those that follow.
+void CueScheduler::restInFlight(const Event& event, Wave wave) {
     const bool sends = wordingOf(event, content_).sends || event.cause == 0 ||
                        event.kind->weight != Weight::milestone;
-    cue.isBeforeSending = !sends && world_->messagesSent() > sentSoFar_.back();
+    cues_.back().isBeforeSending = !sends && world_->messagesSent() > sentSoFar_.back();
     Duration flight = Duration::max();
     world_->visitMessages([&](const MessageView& message) {
         if (sends && message.id > sentSoFar_.back())
             flight = std::min(flight, message.due - world_->now());
     });
     wave.restsAt = world_->now() + (flight == Duration::max() ? Duration() : flight / 2);
-    add(std::move(cue));
     wave_ = std::move(wave);
 }
 
 // The last cue comes to rest when its messages are halfway, if its sentence is still true then.
 void CueScheduler::letMessagesFly() {
     const auto isTrue = [this](const Event& one) { return isTrueIn(*world_, one, content_); };
+    Cue& cue = cues_.back();
+    cue.time = std::min(world_->now(), wave_.restsAt);
     if (world_->now() < wave_.restsAt && step_ - wave_.began < cueSettlingSteps &&
-        std::ranges::all_of(wave_.events, isTrue))
-        cues_.back().step = step_;
+        std::ranges::all_of(wave_.events, isTrue) &&
+        (!cue.situation || (!cue.situation->showsFacts() && cue.situation->holds(*world_))))
+        cue.step = step_;
 }
 
 }  // namespace lockstep::session

@@ -57,6 +57,7 @@ private:
     bool joinsLastCue(const Event& event, Cue::Source source) const;
     bool isWorthTelling(const Event& event);
     Step senderOf(const Event& event) const;
+    void restInFlight(const Event& event, Wave wave);
     void letMessagesFly();
 
     const Timeline& timeline_;
@@ -80,7 +81,7 @@ private:
     struct Told {
         lesson::Sandbox::EventEntry::Telling telling;
         int times = 0;
-        Step wave = 0;
+        std::optional<Step> wave = {};
     };
     std::map<const EventKind*, Told> told_;
 };

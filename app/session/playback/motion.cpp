@@ -20,6 +20,8 @@ std::vector<Beat> traceBeats(const Timeline& timeline, Step first, Time start, c
                              const Pace& pace, Step slowStep) {
     constexpr double longestWait = 1.6;     // while no message is in flight
     constexpr double secondsByHand = 0.35;  // such steps take no time, but must be told apart
+    constexpr Step landingSteps = 8;
+    double landing = 0;
     std::vector<Beat> beats{{first, start, std::max(start, to.time)}};
     StepTrace trace(timeline, first);
     while (trace.last() < to.step && trace.extend()) {
@@ -32,7 +34,9 @@ std::vector<Beat> traceBeats(const Timeline& timeline, Step first, Time start, c
         const figures::StepTiming timing = pace.timeStep(step.events, trace.world());
         if (step.step == slowStep || (!timing.token.empty() && timing.token == pace.followed))
             beats.back().motion = timing.slow;
+        if (step.step + landingSteps > to.step) landing = std::max(landing, timing.fast);
     }
+    beats.back().landing = beats.back().motion > 0 ? 0 : landing;
     std::vector<int> departures(beats.size() + 1);  // minus arrivals
     for (const auto& [id, trip] : trace.trips()) {
         ++departures[std::max(trip.sentAt, first) - first];
@@ -57,15 +61,14 @@ std::vector<Beat> evenBeats(const Timeline& timeline, Step step, Time time, cons
 
 std::vector<Beat> guidedBeats(const Timeline& timeline, Step step, Time time, const Cue& to,
                               const Pace& pace) {
-    constexpr double landingSeconds = 0.5;  // for tokens, which are drawn a little late
     // A situation is about the traffic as a whole, not about the request that began it.
     const bool isAboutOneStep =
         !to.situation && to.source != Cue::Source::answer && to.options.condition.empty();
     std::vector<Beat> beats =
         traceBeats(timeline, step, time, to, pace, isAboutOneStep ? to.eventStep : 0);
     const double travel = travelOf(beats);
-    const double slow = std::max(secondsOf(beats) - travel, pace.timeStep ? landingSeconds : 0);
-    const double budget = std::max(longestMotionSeconds - slow, landingSeconds);
+    const double slow = secondsOf(beats) - travel;
+    const double budget = std::max(longestMotionSeconds - slow, shortestMotionSeconds / 2);
     if (travel <= budget) {
         if (to.time > time) fitTravel(beats, std::max(travel, shortestMotionSeconds - slow));
         return beats;
@@ -84,7 +87,7 @@ std::vector<Beat> guidedBeats(const Timeline& timeline, Step step, Time time, co
 double secondsOf(const std::vector<Beat>& beats) {
     double seconds = 0;
     for (const Beat& beat : beats)
-        seconds += beat.motion + beat.travel;
+        seconds += beat.motion + beat.travel + beat.landing;
     return seconds;
 }
 

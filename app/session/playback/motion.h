@@ -34,6 +34,7 @@ struct Beat {
     Time until{};
     double travel = 0;
     double motion = 0;
+    double landing = 0;  // after the last beat, until the tokens are at rest
 };
 
 // From a position on the current branch to a cue, at the pace's own speed. Only long idle periods

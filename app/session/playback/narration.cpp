@@ -76,6 +76,10 @@ bool hidesFlaws(const lesson::View& view) {
                        [](const lesson::Reference& fact) { return fact.name == "flaws"; });
 }
 
+bool isHidden(const Event* event, const lesson::View& view) {
+    return event && event->sentence.flaw && hidesFlaws(view);
+}
+
 drawing::Ink inkOf(const Narration& narration) {
     using drawing::Ink;
     const Event* event = narration.event;

@@ -32,6 +32,9 @@ Narration narrateStep(const Timeline& timeline, Step step, Citations citations);
 
 // True while the learner is asked to identify a flaw, which nothing on screen may then name.
 bool hidesFlaws(const lesson::View& view);
+bool isHidden(const Event* event, const lesson::View& view);
+// Replaces the text of a hidden event.
+inline constexpr const char* hiddenEventText = "Watch this step closely.";
 
 // The color of the bar beside the narration. It only repeats what the sentence says.
 drawing::Ink inkOf(const Narration& narration);

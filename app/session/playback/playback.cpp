@@ -172,6 +172,8 @@ void Playback::startLeg(Cue destination) {
     const auto plan = speed.isGuided() || mode_ != Mode::playing ? guidedBeats : evenBeats;
     leg_ = {plan(timeline(), timeline().step(), run_.shownTime(), destination, pace()),
             std::move(destination)};
+    if (speed.isGuided() && animation().followed.empty())
+        leg_->hurry = std::max(1.0, secondsOf(leg_->beats) / longestMotionSeconds);
     cueChanged.notify();
     changed.notify();
 }
@@ -188,7 +190,7 @@ void Playback::playTo(Step step, double seconds) {
     if (step <= timeline().step()) return;
     explanation_.reset();
     startRoute({Cue{Cue::Source::step, timeline().branch(), step, timeline().timeAt(step)}});
-    if (leg_) fitTravel(leg_->beats, seconds);
+    if (leg_) fitTravel(leg_->beats, seconds * leg_->hurry);
 }
 
 // It pauses briefly wherever the sandbox would have a sentence.
@@ -292,7 +294,7 @@ void Playback::tick(double seconds) {
     if (speed.isGuided() && routeEnd_ != RouteEnd::pause)
         seconds *= speed.value() / speed.topicSpeed();
     if (leg_ && !isSuspended_) {
-        travel(seconds);
+        travel(seconds * leg_->hurry);
     } else if (clock_.isMoving()) {
         const bool hadCue = cue() != nullptr;
         clock_.wait(seconds);

@@ -93,6 +93,7 @@ private:
     struct Leg {
         std::vector<Beat> beats;
         Cue destination;
+        double hurry = 1;  // for a slow animation that would take too long
         std::size_t index = 0;
         double traveled = 0;  // seconds, in that beat
     };
