@@ -133,9 +133,15 @@ void Playback::resume() {
 
 void Playback::continueAfter(const std::function<void()>& work) {
     const Mode before = isOnRoute() ? Mode::paused : mode_;
+    const Time shown = run_.shownTime();
+    const auto old = run_.sharedTimeline();
     work();
     if (before == Mode::playing) return play();
-    if (before != Mode::paused) setMode(Mode::resting);
+    if (before == Mode::paused || run_.sharedTimeline() == old) return;
+    // A run that goes on gets its answer. At the start, the user may want to change more.
+    if (timeline().step() > 0 && run_.shownTime() >= shown) return next();
+    jumpTo({Cue::Source::step, timeline().branch(), timeline().step(), run_.shownTime(),
+            "The run starts over with your change."});
 }
 
 // --- Legs ---------------------------------------------------------------------------------------

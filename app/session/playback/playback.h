@@ -58,7 +58,7 @@ public:
     // Freezes the picture while a menu is open, without changing the mode.
     void suspend();
     void resume();
-    // Keeps the mode while `work` replaces the timeline.
+    // Keeps the mode while `work` replaces the timeline, and answers that change.
     void continueAfter(const std::function<void()>& work);
     // These play recorded steps and then stop. Nothing holds them back.
     void playTo(Step step, double seconds);

@@ -65,6 +65,7 @@ SituationPointer SituationFinder::read(Step step, const AnyWorld& world, const E
                                        bool isByClock) {
     // With more, reading the facts would cost frames.
     constexpr std::size_t maxServers = 256;
+    constexpr int rareTries = 50;
     if (world.serverCount() > maxServers) return nullptr;
     step_ = step;
     stepsByClock_ = isByClock ? stepsByClock_ + 1 : 0;
@@ -78,12 +79,12 @@ SituationPointer SituationFinder::read(Step step, const AnyWorld& world, const E
     SituationPointer told;
     for (const Event& event : events) {
         for (Trigger& trigger : triggersOf(*event.kind)) {
-            // A milestone is rare, and may be the only chance.
-            const bool isSkipped =
-                pause > 0 && step < trigger.nextTry && event.kind->weight != Weight::milestone;
+            // A rare event may be the only chance.
+            const bool isSkipped = pause > 0 && step < trigger.nextTry && trigger.tries > rareTries;
             if (trigger.resets) resetCounts(*trigger.spec, event, world);
             if (trigger.resets || isSkipped) continue;
             trigger.nextTry = step + pause;
+            ++trigger.tries;
             SituationPointer begun = tryToBegin(*trigger.spec, event, world);
             if (begun && (!told || begun->spec <= told->spec)) told = std::move(begun);
         }

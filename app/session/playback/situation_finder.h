@@ -42,6 +42,7 @@ private:
         const Spec* spec;
         bool resets;
         Step nextTry = 0;
+        int tries = 0;
     };
 
     std::vector<Trigger>& triggersOf(const EventKind& kind);
