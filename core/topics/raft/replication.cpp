@@ -276,7 +276,7 @@ void receive(Server& node, const AppendReply& reply, ServerId follower,
     if (node.role != Role::leader || reply.term != node.currentTerm) {
         out.say(events.replyIgnored,
                 "{server} ignores {follower}'s reply. The reply is for term "
-                "{term}, and {server} is no longer the leader of that term.",
+                "{term}, and {server} is not leading that term.",
                 node.id, follower, reply.term);
         return;
     }
