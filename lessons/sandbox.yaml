@@ -27,7 +27,10 @@ events:
   - event: network.partitioned
     label: Partition
     title: ["The network is partitioned: {groups}.", "The network splits: {groups}.", The network is partitioned.]
-  - {event: network.dropped, label: Message dropped, title: "A message from {from} to {to} is dropped."}
+  - event: network.dropped
+    label: Message dropped
+    title: "A message from {from} to {to} is dropped."
+    why: The network does not tell the sender. Only a missing response can reveal the loss.
   - {event: network.duplicated, label: Message duplicated, title: A message is duplicated.}
   - {event: network.delayed, label: Message delayed, title: "A message is delayed by {delay}."}
   - event: dial.turned
@@ -37,4 +40,6 @@ events:
       - {with: owner, label: ["{dial}: {value}", "{dial}", Setting changed], title: ["“{dial}” is now {value} for {owner}.", "A setting of {owner} changes."]}
       - {with: from, label: Link changed, title: "The link between {from} and {to} changes."}
       - {with: server, label: Setting changed, title: ["{dial} is now {value} for {server}.", "A setting of {server} changes."]}
-  - {event: flaw.switched, label: Rule changed}
+  - event: flaw.switched
+    label: Rule changed
+    why: A flaw is a deliberate bug. Switching one on shows what a rule is there to prevent.

@@ -14,10 +14,10 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
-      note "Round robin sends requests to the three servers in turn, but server b takes three times as long to finish each one." auto
+      note "**Round robin** gives three servers equal turns, but server b takes three times as long on each request." at b why "The load balancer only counts turns. It does not check how busy a server is." auto
       run until queue.b >= 12
       expect queue.a < 4 and queue.c < 4
-      note "Round robin ignores load, so requests pile up at slow server b."  # TRY Change the algorithm to Least connections.
+      note "Round robin ignores load, so requests pile up at slow server b while a and c keep up." at b try "switch to least connections" "policy least-connections" why "Server b gets a third of the requests, which is more than it can finish."
   - name: Least connections
     id: least-connections
     description: With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests.
@@ -34,10 +34,10 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
-      note "With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests." auto
+      note "Server b is three times as slow as the others. **Least connections** picks the server with the fewest open requests." at balancer why "The load balancer cannot see a server's speed, but it can count the requests that have not finished." auto
       run 12 s
       expect picks.b < picks.a and picks.b < picks.c and queue.b < 3
-      note "Slow server b got the fewest requests, and its queue stayed short."  # TRY Change the algorithm to Round robin.
+      note "Slow server b got the fewest requests, so its queue stayed short." at b try "switch to round robin" "policy round-robin" why "A slow server keeps its requests open longer, so it is less often the least busy."
   - name: Weighted servers
     id: weighted-servers
     description: Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns.
@@ -52,10 +52,10 @@ scenarios:
       arrivals 4
       service 600..1200 ms
       given a speed=3
-      note "Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns." auto
+      note "Server a is three times as fast, so equal turns would waste it. It has a **weight** of 3." at a why "Weighted round robin gives each server turns in proportion to its weight." auto
       run until requests = 45
       expect picks.a = 27
-      note "Server a got three of every five requests, to match its speed."  # TRY Change the algorithm to Round robin, and watch b and c.
+      note "Server a got three of every five requests, which matches its speed." at a try "ignore the weights" "policy round-robin" why "The weights are 3, 1 and 1. The smooth algorithm spreads out a's turns, so that they do not come in a burst."
   - name: A server crashes
     id: a-server-crashes
     description: Requests to server b fail until it has failed three consecutive health checks and is taken out of rotation.
@@ -71,12 +71,12 @@ scenarios:
       service 150..450 ms
       max-fails 0
       health-check 1 s
-      note "Requests to server b fail until it has failed three consecutive health checks and is taken out of rotation." auto
+      note "A crashed server cannot report its own failure, so the load balancer sends each server a **health check** every second." at balancer why "One missed check could be a glitch, so it takes three in a row to mark a server as unhealthy." auto
       crash b
       run until health.b = checked-down
       run 1500 ms
       expect failed.b > 0
-      note "Requests to b failed until it had missed three health checks."  # TRY Restart b, and count the checks before it returns.
+      note "Requests to b failed until it had missed three health checks. Now they go to a and c." at b try "restart b" "restart b" why "More frequent checks or a lower threshold would find a crash sooner, at the risk of false alarms."
   - name: A backup server
     id: a-backup-server
     description: Servers a and b crash. Once health checks find them down, the backup server c takes over.
@@ -94,11 +94,11 @@ scenarios:
       health-check 1 s
       fall 2
       given c backup=yes
-      note "Servers a and b crash. Once health checks find them down, the backup server c takes over." auto
+      note "What if both primary servers fail? Server c is a **backup**, which gets no requests while a or b is available." at c why "A backup is often a smaller server or a static error page, so it is kept as a last resort." auto
       crash a
       crash b
       run until picks.c >= 1
-      note "With both primary servers down, backup server c takes the traffic."  # TRY Restart server a, and watch the traffic return to it.
+      note "Both primary servers failed their health checks, so backup server c takes the traffic." at c try "restart a" "restart a" why "The load balancer uses a backup only when it knows that no primary server is available."
   - name: Sticky sessions
     id: sticky-sessions
     description: Source hash sends each client's requests to the same server, however busy that server is.
@@ -114,10 +114,10 @@ scenarios:
       clients 5
       arrivals 4
       service 150..450 ms
-      note "Source hash sends each client's requests to the same server, however busy that server is." auto
+      note "A client's session lives on one server. **Source hash** sends all of a client's requests to the same place." at balancer why "The load balancer hashes the client's address, so it needs no table of sessions." auto
       run until requests = 38
       expect count(share.* > 0.5) = 1
-      note "Each client kept its server, but the load is uneven."  # TRY Slow down the busiest server. Do its clients move?
+      note "Each client kept its server, but server b got more than half of the requests." at b try "slow down b" "slow b x3" why "With only five clients, several can easily hash to the same server."
   - name: Power of two choices
     id: power-of-two-choices
     description: The load balancer samples two of eight servers and picks the less busy one.
@@ -132,10 +132,10 @@ scenarios:
       policy two-choices
       arrivals 6
       service 600..1600 ms
-      note "The load balancer samples two of eight servers and picks the less busy one." auto
+      note "Checking every server for each request is costly. This load balancer compares just two, picked at random." at balancer why "This is the power of two choices. The less busy of two random servers is rarely one of the busiest." auto
       run 6 s
       expect count(queue.* >= 4) = 0
-      note "Comparing only two servers at a time kept every queue short."  # TRY Change the algorithm to Random, and watch the queues.
+      note "Comparing only two servers at a time kept every queue short." at balancer try "slow down one server" "slow S1 x3" why "A busy server gets a request only if the other server in the sample is at least as busy."
 actions:
   - verb: request
     label: Send a request
@@ -324,6 +324,7 @@ rules:
   - title: A request arrives
     code: balance/serve#take-request
     reason: An algorithm can avoid a slow server only if it looks at load or latency.
+    lesson: balance/round-robin
     lines:
       - text: "pool = the healthy servers"
         events: [balance.burst]
@@ -388,6 +389,7 @@ rules:
   - title: A server receives a request
     code: balance/serve#drop
     reason: Time in the queue adds to latency, and a queue limit trades that wait for errors.
+    lesson: balance/slow-server
     lines:
       - text: "if a worker is free: start it"
         events: [balance.begun]
@@ -400,6 +402,7 @@ rules:
   - title: A request ends
     code: balance/serve#end-request
     reason: A retry hides a failure from the client, but adds load to the other servers.
+    lesson: balance/health
     lines:
       - text: "on success: respond to the client"
         events: [balance.finished]
@@ -416,6 +419,7 @@ rules:
   - title: Passive health checks
     code: balance/health#max-fails
     reason: Passive checks need no extra traffic, but real requests have to fail first.
+    lesson: balance/health
     lines:
       - text: "if failures >= maxFails:"
       - text: "  mark it down for failTimeout"
@@ -424,6 +428,7 @@ rules:
   - title: Active health checks
     code: balance/health#checks
     reason: Requiring several results in a row keeps a server from flapping in and out.
+    lesson: balance/health
     lines:
       - text: "send each server a health check"
         events: [balance.checked]
@@ -437,6 +442,7 @@ rules:
   - title: Outlier detection
     code: balance/health#outlier
     reason: The limit on ejections keeps a widespread failure from emptying the pool.
+    lesson: balance/health
     lines:
       - text: "if too many failures in a row:"
       - text: "  if too many are ejected: keep it"
@@ -451,6 +457,7 @@ rules:
   - title: An operator changes the pool
     code: balance/health#slow-start
     reason: Draining lets open requests finish, and slow start lets a new server warm up.
+    lesson: balance/health
     lines:
       - text: "remove: drain its open requests"
         events: [balance.down]
@@ -462,9 +469,13 @@ rules:
         events: [balance.backup, balance.primary]
         values: "server {server}"
 events:
-  - {event: balance.picked, label: "Request {request}", title: "Request {request} goes to server {server}."}
+  - event: balance.picked
+    label: "Request {request}"
+    title: "Request {request} goes to server {server}."
+    tell: always
   - event: balance.failed
     label: "Request {request} fails"
+    why: The request reached the server, but the server has crashed or returned an error.
     causes:
       - {after: [server.crashed, balance.hung], since: server.restarted}
   - event: balance.failed_with_server
@@ -474,35 +485,49 @@ events:
       - {after: [server.crashed, balance.hung], since: server.restarted}
   - event: balance.crashed
     label: Balancer crashes
+    at: balancer
     causes:
       - {after: [balance.down, balance.disabled, balance.found_down, balance.ejected]}
-  - {event: balance.rejected, label: Request rejected, title: "The client gets an error for request {request}."}
+  - event: balance.rejected
+    label: Request rejected
+    title: "The client gets an error for request {request}."
+    at: balancer
   - event: balance.disabled
     label: "{server} marked down"
     title: "Server {server} is marked down for {time}."
     if: "health.{server} != up"
+    say: "The load balancer marks server {server} down for {time}, because {fails} {fails|request|requests} failed there."
+    why: This is a passive health check. It needs no extra traffic, but real requests have to fail first.
     causes:
       - {after: [balance.failed, balance.timed_out, balance.dropped], count: fails}
   - event: balance.found_down
     label: "{server} unhealthy"
     title: "Health checks mark server {server} as unhealthy."
     if: "health.{server} != up"
+    say: ["The load balancer marks servers {all} as unhealthy, because they failed their health checks.", "The load balancer marks server {server} as unhealthy, because it failed its health checks."]
+    why: A crashed server cannot report its own failure, so the load balancer has to keep asking.
     causes:
       - {after: [server.crashed, balance.hung], since: server.restarted}
   - event: balance.found_up
     label: "{server} healthy"
     title: "Server {server} passes its health checks and returns."
+    say: "Server {server} returns to the rotation, because it passes its health checks again."
+    why: The healthy threshold sets how many checks in a row must pass, so that an unstable server does not flap in and out.
     causes:
       - {after: [server.restarted, balance.found_down]}
   - event: balance.ejected
     label: "{server} ejected"
     title: "Outlier detection ejects server {server} for {time}."
     if: "health.{server} != up"
+    say: "The load balancer ejects server {server} for {time}, because of {failures} {failures|failure|failures in a row}."
+    why: Outlier detection watches real requests, so it also finds a server that passes health checks but returns errors.
     causes:
       - {after: [balance.failed, balance.timed_out, balance.dropped], count: failures}
   - event: balance.came_back
     label: "{server} returns"
     title: "Server {server} returns to the rotation."
+    say: "Server {server} returns to the rotation, because its ejection has expired."
+    why: The load balancer does not know whether the server has recovered. Another ejection would last longer.
     causes:
       - {after: balance.ejected}
   - {event: balance.down, label: "{server} removed", title: "Server {server} is removed from the pool."}
@@ -522,8 +547,9 @@ situations:
     while: panic = on
     tone: trouble
     label: Panic mode
-    say: The load balancer is in panic mode.
-    why: Too few servers are healthy, so it also uses the unhealthy ones.
+    say: Too few servers are healthy, so the load balancer enters **panic mode** and uses the unhealthy ones too.
+    why: Sending all of the traffic to the few healthy servers could overload them as well.
+    at: balancer
   - id: dropping
     after: balance.dropped
     per: server
@@ -532,8 +558,8 @@ situations:
     since: dial.turned
     tone: trouble
     label: Requests dropped
-    say: Server {server} has had to drop requests.
-    why: They arrived when its queue was full.
+    say: Server {server} has had to drop requests, because its queue was full.
+    why: A queue limit keeps waits short, at the cost of errors.
   - id: long-queue
     after: balance.queued
     per: server
@@ -555,8 +581,8 @@ situations:
     label:
       - "{server} falls behind"
       - Queue grows
-    say: Server {server} is not keeping up, so its queue grows.
-    why: Requests reach it faster than it finishes them.
+    say: Server {server}'s queue grows, because requests arrive faster than it finishes them.
+    why: A request waits until a worker is free, so a longer queue means higher latency.
   - id: backlog
     after: balance.queued
     per: server
@@ -575,16 +601,16 @@ situations:
     label:
       - "{server} catches up"
       - Queue drained
-    say: Server {server} has no backlog left.
-    why: Its queue is empty again.
+    say: Server {server} has worked off its backlog.
+    why: It finished requests faster than new ones arrived, so its queue is empty again.
   - id: undetected-crash
     after: balance.failed
     per: server
     while: state.{server} = crashed and health.{server} = up
     tone: trouble
     label: Requests fail
-    say: Server {server} has crashed, but is still in rotation.
-    why: The load balancer considers it healthy, and the requests that it sends there fail.
+    say: A request fails at crashed server {server}, because the load balancer still considers it healthy.
+    why: The load balancer learns of a crash only from health checks, or by counting failed requests.
   - id: backup
     after: balance.picked
     if: overall.open < 100 and backup.{server} = yes
@@ -599,8 +625,9 @@ situations:
     while: count(health.* = up) = 0 and panic = off and balancer = up
     tone: trouble
     label: No servers
-    say: No server is in rotation.
-    why: The load balancer rejects every request until a server returns.
+    say: The load balancer rejects every request, because no server is in rotation.
+    why: An immediate error is better than a wait for a server that is believed to be down.
+    at: balancer
   - id: several-down
     after: balance.found_down
     while: health.{server} = checked-down and count(health.* = checked-down) >= 2 and panic = off
@@ -616,8 +643,8 @@ situations:
     label:
       - "{server} out of rotation"
       - Server excluded
-    say: New requests now avoid server {server}.
-    why: The load balancer has seen it fail, and has taken it out of rotation.
+    say: The load balancer has seen server {server} fail, so new requests now avoid it.
+    why: A server that is out of rotation gets no requests until it passes its health checks or its ejection expires.
   - id: failing
     after: [balance.failed, balance.timed_out]
     if: state.{server} != crashed
@@ -634,7 +661,7 @@ situations:
     if: requests >= 15 and dial.policy = source-hash and share.{server} > 0.5 and count(health.* = up) >= 3
     tone: trouble
     label: Uneven load
-    say: Server {server} has received most of the requests.
+    say: Server {server} has received most of the requests, because their clients hash to it.
     why: Hashing looks only at the client, and ignores how busy a server is.
   - id: small-share
     after: balance.picked
@@ -648,15 +675,15 @@ situations:
     follows: weighted
     if: requests >= 20 and dial.policy = smooth-weighted-round-robin and share.{server} > 0.5 and weight.{server} > 1 and count(weight.* > 1) = 1
     label: Larger share
-    say: Server {server} has received most of the requests.
-    why: It has the highest weight.
+    say: Server {server} has the highest weight, and has received most of the requests.
+    why: Each server gets turns in proportion to its weight.
   - id: both-busy
     after: balance.queued
     follows: two-choices
     if: requests >= 15 and dial.policy = two-choices and dial.slow-start = none and flaws = none and count(active.* = 0) > 0 and count(health.* != up) = 0 and count(backup.* = yes) = 0 and retried = 0
     label: Unlucky sample
-    say: A request waits although another server is idle.
-    why: The random sample did not include an idle server.
+    say: A request waits although another server is idle, because the random sample missed that server.
+    why: A small sample is cheap. It avoids the busiest servers, but does not always find the best one.
   - id: short-queues
     after: balance.picked
     if: dial.service != none and dial.policy != source-hash and count(state.* != well) = 0
@@ -666,6 +693,7 @@ situations:
     label: Short queues
     say: No server has a long queue.
     why: Each request waits behind only a few others, if any.
+    at: balancer
   # Each algorithm's steady state. It begins only when it would hide no trouble.
   - id: in-turn
     after: balance.picked
@@ -757,3 +785,82 @@ situations:
     label: Bounded loads
     say: Each client keeps its server unless that server is full.
     why: A request skips any server that is unavailable or has reached its load bound.
+answers:
+  - after: dial.turned
+    if: (event.dial = policy or event.dial = arrivals or event.dial = service or event.dial = workers or event.dial = choices) and count(queue.* >= 5) > 0
+    wait-ms: 15000
+    until: count(queue.* >= 3) = 0
+    watch: queue.*
+    tone: recovery
+    say: "The backlog has cleared: since your change, server {name}'s queue fell from {before} to {after}."
+    otherwise:
+      - A backlog remains. Since your change, server {name}'s queue {changed} from {before} to {after}.
+      - Your change has not shortened any queue.
+    why: A queue drains only while requests leave it faster than the load balancer sends new ones.
+    at: "{item}"
+  - after: dial.turned
+    if: event.dial = policy or event.dial = arrivals or event.dial = service or event.dial = workers or event.dial = choices
+    wait-ms: 15000
+    until: count(queue.* >= 5) > 0
+    watch: queue.*
+    tone: trouble
+    say: "A backlog is building: since your change, server {name}'s queue {changed} from {before} to {after}."
+    otherwise: "The servers keep up after your change: no queue has reached five requests."
+    why: A queue grows whenever the load balancer sends a server requests faster than it finishes them.
+    at: "{item}"
+  - after: dial.turned
+    if: (dial.arrivals != none or dial.loop = closed)
+    wait-ms: 6000
+    watch: overall.failed
+    say: ["In 6 s with the new setting, the number of failed requests rose from {before} to {after}.", "No request has failed in 6 s with the new setting."]
+    why: A request fails if it reaches a crashed server, gets an error, times out, or is rejected.
+    at: balancer
+  - after: server.slowed
+    if: (dial.policy = source-hash or dial.policy = ring-hash or dial.policy = maglev) and event.factor > 1 and health.{server} = up and (dial.arrivals != none or dial.loop = closed)
+    wait-ms: 4000
+    say: "Server {server}'s speed does not move its clients, because hashing ignores load. Its queue length is now <queue.{server}>."
+    why: A client moves only when the set of available servers changes.
+  - after: [server.slowed, balance.speed]
+    if: queue.{server} < 5
+    wait-ms: 8000
+    until: queue.{server} >= 5
+    tone: trouble
+    say: "At its new speed, server {server} falls behind: <queue.{server}> requests are now waiting."
+    otherwise: "Server {server}'s queue stays short, because it gets few enough requests for its new speed."
+    why: The load balancer has sent it requests faster than it can finish them.
+  - after: [server.slowed, balance.speed]
+    wait-ms: 8000
+    until: queue.{server} < 3
+    tone: recovery
+    say: "At its new speed, server {server} catches up: its queue length is down to <queue.{server}>."
+    otherwise: "At its new speed, server {server} still has a backlog of <queue.{server}> requests."
+    why: Requests have left its queue faster than new ones arrived.
+  - after: server.crashed
+    if: health.{server} = up and dial.max-fails = 0 and dial.outlier = none
+    tone: trouble
+    say: Server {server} crashes, but the load balancer does not know, so it stays in rotation.
+    why: The load balancer is set to ignore failed requests, so only health checks can reveal the crash.
+  - after: server.crashed
+    wait-ms: 8000
+    until: health.{server} != up and panic = off
+    say: Server {server} has crashed, and the load balancer has taken it out of rotation.
+    otherwise: Server {server} has crashed, but the load balancer still has it in rotation.
+    why: The load balancer is not told about a crash. It finds out from failed requests or health checks.
+  - after: server.restarted
+    wait-ms: 15000
+    until: health.{server} = up
+    tone: recovery
+    say: Server {server} is running again, and the load balancer has it in rotation.
+    otherwise: Server {server} is running again, but the load balancer has not put it back in rotation.
+    why: A server that was taken out returns only after it passes its health checks, or its time out of rotation ends.
+  - after: balance.weight
+    if: dial.policy = random or dial.policy = round-robin or dial.policy = dynamic-weighted-round-robin or dial.policy = least-connections or dial.policy = two-choices or dial.policy = ewma or dial.policy = source-hash
+    say: Server {server} now has weight {weight}, but nothing changes, because this algorithm ignores weights.
+    why: Choose a weighted algorithm to give servers unequal shares.
+  - after: balance.weight
+    if: (dial.arrivals != none or dial.loop = closed)
+    wait-ms: 6000
+    watch: picks.*
+    say: ["In 6 s with the new weight, no server got more requests than {name}, whose total rose from {before} to {after}.", "No server has received a request since the weight changed."]
+    why: A server's share of the requests depends on its weight relative to the other servers' weights.
+    at: "{item}"

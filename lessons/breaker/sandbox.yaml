@@ -14,14 +14,14 @@ scenarios:
       wait 2 s
       arrivals 2
       service 200 ms
-      note "A circuit breaker stops calls to a failing service, the dependency. It opens after three failures in a row, and tries again 2 s later." auto
+      note "Calling a failing service, the **dependency**, wastes time and adds load. A **circuit breaker** stops such calls." at gate why "While the breaker is closed, it lets calls through and counts their results. This one opens after three failures in a row." auto
       run until answered = 2
       errors 100 %
       run until state = open
       errors 0 %
       run until state = closed
       expect rejected > 0
-      note "The breaker blocked calls for 2 s, and closed once a probe succeeded."  # TRY Stop the dependency, and see what a failed probe does.
+      note "A test call, or **probe**, succeeded, so the breaker closed and calls flow again." at gate try "stop the dependency" "down" why "The breaker rejected calls for 2 s, which gave the dependency time to recover."
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
@@ -36,11 +36,11 @@ scenarios:
       arrivals 4
       service 200 ms
       errors 40 %
-      note "With 40% errors, three failures in a row happen by chance, so the breaker keeps opening." auto
+      note "This dependency fails 40% of its calls at random. The breaker treats three failures in a row as an outage." at dependency why "The breaker sees only the results, so it cannot tell bad luck from an outage." auto
       run until state = open
       run until state = closed
       run until state = open
-      note "Random failures keep opening the breaker, which rejects good calls too."  # TRY Require 10 failures in a row under the trip rule.
+      note "Random failures have opened the breaker again, so it also rejects calls that would have succeeded." at gate try "require 10 failures in a row" "trip consecutive 10" why "At a 40% error rate, about one run of three calls in 16 fails completely."
   - name: Outage
     id: outage
     description: The dependency goes down and stays down, so every probe fails and the breaker reopens.
@@ -54,11 +54,11 @@ scenarios:
       wait 2 s
       arrivals 4
       service 200 ms
-      note "The dependency goes down and stays down, so every probe fails and the breaker reopens." auto
+      note "An outage can last a long time. How can the breaker tell when it is over, without flooding the dependency?" at gate why "An open breaker blocks the very calls that would show a recovery." auto
       run 1 s
       down
       run until openings = 3
-      note "Once the breaker opened, only its probes reached the dependency."  # TRY Start the dependency, and watch the next probe.
+      note "The dependency is still down, but only one **probe** reaches it after each wait. The other calls fail fast." at gate try "start the dependency" "up" why "Each failed probe reopens the breaker for another 2 s."
   - name: Bad requests
     id: bad-requests
     description: The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency.
@@ -74,10 +74,10 @@ scenarios:
       arrivals 2
       service 200 ms
       bad-requests 60 %
-      note "The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency." auto
+      note "The dependency is healthy, but many requests are invalid and get HTTP 400. Should the breaker count them as failures?" at dependency why "An HTTP 400 error is the caller's mistake. This breaker is set to ignore it." auto
       run until bad-requests >= 6
       expect openings = 0
-      note "Half of the calls got HTTP 400, but the breaker stayed closed."  # TRY Set Client errors to Failure.
+      note "Half of the calls got HTTP 400, but the breaker ignored them and stayed closed." at gate try "count them as failures" "client-errors failure" why "A dependency that rejects an invalid request is working correctly."
   - name: Stalled dependency
     id: stalled-dependency
     description: Without a timeout, stuck calls use up every thread while the breaker stays closed.
@@ -92,10 +92,10 @@ scenarios:
       threads 4
       arrivals 4
       service 1000 s
-      note "Without a timeout, stuck calls use up every thread while the breaker stays closed." auto
+      note "This dependency accepts calls but does not respond. The caller has four threads, and no **timeout**." at caller why "Each call holds a thread until it ends." auto
       run until starved >= 3
       expect state = closed
-      note "The stuck calls never finished, so the breaker counted no failures."  # TRY Set a timeout, and rerun with the change.
+      note "Stuck calls hold every thread, but the breaker stays closed, because none of them has failed." at gate try "time out three stuck calls" "abandon 1" "abandon 2" "abandon 3" why "A breaker counts only finished calls. It takes a timeout to turn a stuck call into a failure."
   - name: One bad host
     id: one-bad-host
     description: Each host has its own breaker, so calls to the healthy hosts keep working.
@@ -112,12 +112,12 @@ scenarios:
       wait 2 s
       arrivals 6
       service 100 ms
-      note "Each host has its own breaker, so calls to the healthy hosts keep working." auto
+      note "One bad host should not cut off a whole service. Here, each of three hosts has its own breaker." at "breaker/b" why "A shared breaker would mix the results of healthy and failing hosts." auto
       down b
       run until state.b = open
       run 1 s
       expect state.a = closed and state.c = closed
-      note "Only b's breaker opened, and calls to a and c kept working."  # TRY Start over with Breaker scope set to Whole service.
+      note "Only b's breaker opened, so calls to a and c kept working." at "breaker/b" try "start host b" "up b" why "Each breaker counts only the calls to its own host."
   - name: Adaptive throttling
     id: adaptive-throttling
     description: Instead of a breaker, the caller rejects a fraction of its calls to an overloaded dependency.
@@ -133,9 +133,9 @@ scenarios:
       arrivals 20
       service 500 ms
       capacity 2
-      note "Instead of a breaker, the caller rejects a fraction of its calls to an overloaded dependency." auto
+      note "This dependency can handle only a fraction of its calls. A breaker would let through all of them or none." at dependency why "Adaptive throttling replaces the breaker. It rejects each call with a probability that depends on recent results." auto
       run until rejected >= 30
-      note "The caller rejects many calls itself, which spares the dependency."  # TRY Raise the capacity, and watch the throttle open up.
+      note "With **adaptive throttling**, the caller rejects many calls itself, which spares the overloaded dependency." at gate try "raise the capacity" "capacity 20" why "The caller sends about two calls for each one that the dependency has recently accepted."
 actions:
   - verb: succeed
     label: Successful call
@@ -294,6 +294,7 @@ rules:
   - title: A call arrives
     code: breaker/calls#ask
     reason: Each call holds a thread until it ends, so a slow dependency can use them all up.
+    lesson: breaker/cascade
     lines:
       - text: "if no thread is free: fail"
         events: [breaker.no_thread]
@@ -302,6 +303,7 @@ rules:
   - title: While closed or disabled
     code: breaker/breaker#let-through
     reason: Until the breaker opens, it has no effect on the calls.
+    lesson: breaker/states
     lines:
       - text: "let the call through"
         events: [breaker.call_passed]
@@ -310,6 +312,7 @@ rules:
   - title: A call finishes
     code: breaker/breaker#record
     reason: Only results that reflect the dependency's current health should count.
+    lesson: breaker/states
     lines:
       - text: "on success: record it"
         events: [breaker.call_succeeded, breaker.call_slow]
@@ -334,6 +337,7 @@ rules:
   - title: Breaker checks its trip rule
     code: breaker/breaker#judge-window
     reason: More calls to a failing dependency would only tie up threads and add to its load.
+    lesson: breaker/thresholds
     lines:
       - text: "if too few calls so far: stay closed"
         events: [breaker.below_minimum]
@@ -346,6 +350,7 @@ rules:
   - title: While open
     code: breaker/breaker#let-through
     reason: Failing fast frees the caller and gives the dependency time to recover.
+    lesson: breaker/states
     lines:
       - text: "until the wait is over: reject calls"
         events: [breaker.call_refused]
@@ -364,6 +369,7 @@ rules:
   - title: While half-open
     code: breaker/breaker#judge-probes
     reason: A few probes test the dependency without overwhelming it again.
+    lesson: breaker/states
     lines:
       - text: "let a few probes through"
         events: [breaker.probe_passed]
@@ -381,6 +387,7 @@ rules:
   - title: A call fails or is rejected
     code: breaker/calls#fall-back
     reason: A stale response is often more useful than an error.
+    lesson: breaker/fallback
     lines:
       - text: "use the fallback, if there is one"
         events: [breaker.fell_back]
@@ -388,6 +395,7 @@ rules:
   - title: Adaptive throttling
     code: breaker/throttle#refusal-chance
     reason: The fewer calls the dependency accepts, the more the caller rejects locally.
+    lesson: breaker/throttling
     lines:
       - text: "excess = requests - K * accepts"
       - text: "p = max(0, excess / (requests + 1))"
@@ -404,11 +412,12 @@ events:
     title: ["Each of {several} breakers reopens.", "{breaker} reopens before its probes decide.", "{breaker} reopens."]
     say: "Each of {several} breakers reopens."
     if: "state.{guard} = open"
+    at: [gate, reason]
     cases:
-      - {with: slow, label: Opens, title: ["{breaker} opens: {slow} of {calls} {calls|call|calls} {slow|was|were} slow.", "{breaker} opens."], say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
-      - {with: calls, label: Opens, title: ["{breaker} opens: {failures} of {calls} {calls|call|calls} failed.", "{breaker} opens."], say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
-      - {with: failures, label: Opens, say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
-      - {with: wait, label: Reopens, title: "{breaker} reopens: a probe failed.", say: "Each of {several} breakers reopens.", if: "state.{guard} = open"}
+      - {with: slow, label: Opens, title: ["{breaker} opens: {slow} of {calls} {calls|call|calls} {slow|was|were} slow.", "{breaker} opens."], say: "Each of {several} breakers reopens.", at: [gate, reason], if: "state.{guard} = open"}
+      - {with: calls, label: Opens, title: ["{breaker} opens: {failures} of {calls} {calls|call|calls} failed.", "{breaker} opens."], say: "Each of {several} breakers reopens.", at: [gate, reason], if: "state.{guard} = open"}
+      - {with: failures, label: Opens, say: "Each of {several} breakers reopens.", at: [gate, reason], if: "state.{guard} = open"}
+      - {with: wait, label: Reopens, title: "{breaker} reopens: a probe failed.", say: ["Each of {several} breakers reopens.", "{breaker} reopens, because the dependency failed the test call too."], at: [gate, reason], if: "state.{guard} = open"}
     causes:
       - {with: slow, after: [breaker.call_slow, breaker.call_timed_out], count: slow, unless: breaker.outcome_ignored}
       - {after: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away, breaker.bad_request, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}
@@ -417,21 +426,33 @@ events:
     title: ["Each of {several} breakers becomes half-open.", "{breaker} is half-open and allows a probe.", "{breaker} is half-open."]
     say: "Each of {several} breakers becomes half-open."
     if: count(state.* = half-open) >= 1
+    at: [gate, reason]
     cases:
-      - {flawed: yes, label: Half-open, title: "{breaker} becomes half-open too early.", say: "Each of {several} breakers becomes half-open.", if: count(state.* = half-open) >= 1}
+      - {flawed: yes, label: Half-open, title: "{breaker} becomes half-open too early.", say: "Each of {several} breakers becomes half-open.", at: [gate, reason], if: count(state.* = half-open) >= 1}
+      - {with: wait, label: Half-open, title: ["Each of {several} breakers becomes half-open.", "{breaker} is half-open and allows a probe.", "{breaker} is half-open."], say: ["Each of {several} breakers becomes half-open.", "{breaker} has waited {wait}, so it becomes **half-open** and allows {probes} test {probes|call|calls}."], why: "A test call, or probe, shows whether the dependency has recovered, without sending it the full load.", at: [gate, reason], if: count(state.* = half-open) >= 1}
     causes:
       - {after: breaker.opened}
   - event: breaker.closed
     label: Closes
     if: count(state.* = closed) >= 1
+    at: [gate, reason]
     causes:
       - {after: [breaker.call_succeeded, breaker.call_slow, breaker.half_opened], unless: breaker.outcome_ignored}
   - event: breaker.forced_open
     label: Forced open
     title: "Each of {several} breakers is forced open."
     say: "Each of {several} breakers is forced open."
-  - {event: breaker.disabled, label: Disabled, title: "Each of {several} breakers is disabled.", say: "Each of {several} breakers is disabled."}
-  - {event: breaker.reset, label: Reset, title: "Each of {several} breakers is reset.", say: "Each of {several} breakers is reset."}
+    at: [gate, reason]
+  - event: breaker.disabled
+    label: Disabled
+    title: "Each of {several} breakers is disabled."
+    say: "Each of {several} breakers is disabled."
+    at: [gate, reason]
+  - event: breaker.reset
+    label: Reset
+    title: "Each of {several} breakers is reset."
+    say: "Each of {several} breakers is reset."
+    at: [gate, reason]
   - event: breaker.dependency_down
     label: Outage
     title: "The dependency goes down on hosts {all}."
@@ -442,29 +463,67 @@ events:
     title: "The dependency is back up on hosts {all}."
     say: "The dependency is back up on hosts {all}."
     if: "dependency.{host} = up"
-  - {event: breaker.call_succeeded, label: "Call {call} succeeds"}
+  - event: breaker.call_succeeded
+    label: "Call {call} succeeds"
+    why: A success shows that the dependency is working, so it never counts toward opening a breaker.
+    at: [dependency, caller]
   - event: breaker.call_failed
     label: "Call {call} fails"
+    tell: always
+    say: "Call {call} reaches the dependency and fails."
+    why: A breaker cannot see inside the dependency. It judges its health only by the results of calls.
+    at: [dependency, caller]
+    cases:
+      - {with: host, label: "Call {call} fails", why: "A breaker is not told about an outage. It judges the dependency only by the results of calls.", at: "{host}"}
     causes:
       - {with: host, after: breaker.dependency_down, since: breaker.dependency_up}
   - event: breaker.call_refused
     label: "Call {call} rejected"
+    at: [gate, reason]
     cases:
-      - {with: breaker, label: "Call {call} rejected", if: count(state.* != closed) >= 1}
-  - {event: breaker.probe_passed, label: Probe, if: count(state.* = half-open) >= 1}
-  - {event: breaker.bad_request, label: HTTP 400}
-  - {event: breaker.error_ignored, label: HTTP 400, title: The breaker ignores this client error.}
+      - {with: breaker, label: "Call {call} rejected", at: [gate, reason], if: count(state.* != closed) >= 1}
+  - event: breaker.probe_passed
+    label: Probe
+    if: count(state.* = half-open) >= 1
+    at: [gate, reason]
+  - event: breaker.bad_request
+    label: HTTP 400
+    at: [dependency, caller]
+  - event: breaker.error_ignored
+    label: HTTP 400
+    title: The breaker ignores this client error.
+    at: [gate, reason]
   - event: breaker.below_minimum
     label: Too few calls
     title: ["{breaker} needs {needed} calls, but has seen {calls}.", "{breaker} stays closed."]
     if: count(state.* = closed) >= 1
-  - {event: breaker.fell_back, label: Fallback, title: The fallback returns a cached response.}
-  - {event: breaker.no_thread, label: No free thread}
-  - {event: breaker.throttled, label: "Call {call} throttled"}
+    at: [gate, reason]
+  - event: breaker.fell_back
+    label: Fallback
+    title: The fallback returns a cached response.
+    at: caller
+  - event: breaker.no_thread
+    label: No free thread
+    at: [threads, caller]
+  - event: breaker.throttled
+    label: "Call {call} throttled"
+    at: [gate, reason]
   - event: breaker.call_passed
+    at: [gate, reason]
     cases:
-      - {with: breaker, if: count(state.* = closed) >= 1 or count(state.* = disabled) >= 1}
+      - {with: breaker, at: [gate, reason], if: count(state.* = closed) >= 1 or count(state.* = disabled) >= 1}
+  - {event: breaker.call_timed_out, tell: always, at: caller}
+  - {event: breaker.turned_away, at: ["{host}", dependency]}
+  - {event: dial.turned, at: [dependency, caller]}
 situations:
+  - id: still-down
+    after: breaker.probe_passed
+    if: dependency = down and state = open and flaws = none
+    tone: trouble
+    label: Reopens
+    say: The dependency is still down, so the test call fails and the breaker reopens.
+    why: After each wait, the breaker lets a test call, or probe, through to see whether the outage is over.
+    at: [dependency, reason]
   - id: keeps-reopening
     after: breaker.opened
     per: breaker
@@ -472,8 +531,9 @@ situations:
     since: [breaker.closed, breaker.reset, breaker.disabled]
     tone: trouble
     label: Keeps reopening
-    say: "{breaker} keeps reopening."
-    why: Its probes have not shown a recovery, so it waits again.
+    say: "{breaker} keeps reopening, because the dependency has not shown that it has recovered."
+    why: Only successful test calls, or probes, close the breaker. Otherwise it starts another wait.
+    at: [gate, reason]
   - id: flapping
     after: breaker.opened
     per: breaker
@@ -481,36 +541,41 @@ situations:
     if: event.failures > 0
     tone: trouble
     label: Opens again
-    say: "{breaker} opens again after an earlier recovery."
+    say: "{breaker} opens again, because calls have failed since it closed."
     why: A successful probe does not prove that the dependency has stopped failing.
+    at: [gate, reason]
   - id: recovered
     after: breaker.closed
     per: breaker
     if: flaws = none
     tone: recovery
     label: Closes
-    say: "{breaker} is closed, and calls flow again."
-    why: The probe results suggest that the dependency has recovered.
+    say: "{breaker} closes, because the dependency has passed its test. Calls flow again."
+    why: The test calls, or probes, suggest that the dependency has recovered.
+    at: [gate, reason]
   - id: isolated
     after: breaker.call_refused
     while: dial.scope = host and count(state.* = open) = 1 and count(state.* != closed) = 1 and count(state.* = closed) >= 1 and flaws = none
     label: One host cut off
     say: One breaker is open, and calls still pass through the rest.
     why: Each host has its own breaker, so one bad host does not block the others.
+    at: [gate, reason]
   - id: fails-fast
     after: breaker.call_refused
     while: state = open and count(state.* != open) = 0 and flaws = none
     label: Calls fail fast
     say: The open breaker rejects calls at once.
-    why: Callers do not wait, and the dependency gets time to recover.
+    why: This is called failing fast. Callers do not wait, and the dependency gets time to recover.
+    at: [gate, reason]
   - id: no-threads
     after: breaker.no_thread
     while: last = starved
     since: [breaker.call_succeeded, breaker.call_failed, breaker.call_timed_out, breaker.call_slow, breaker.bad_request, dial.turned]
     tone: trouble
     label: No free thread
-    say: Unfinished calls hold every thread in the pool.
-    why: New calls fail until one of them finishes or times out.
+    say: A new call fails, because unfinished calls hold every thread in the pool.
+    why: A thread is freed only when its call finishes or times out.
+    at: [threads, caller]
   - id: threads-return
     after: [breaker.call_passed, breaker.probe_passed]
     follows: no-threads
@@ -519,18 +584,126 @@ situations:
     tone: recovery
     label: Threads are free
     say: New calls are finding free threads again.
+    why: Earlier calls have ended and released their threads.
+    at: [threads, caller]
   - id: ignores-client-errors
     after: breaker.error_ignored
     while: state = closed and count(state.* != closed) = 0
     times: 5
     since: [dial.turned, breaker.call_failed]
     label: Stays closed
-    say: Client errors do not open the breaker.
+    say: The breaker stays closed, because it does not count HTTP 400 errors as failures.
     why: An HTTP 400 error is the caller's mistake, and says nothing about the dependency's health.
+    at: [gate, reason]
   - id: throttling
     after: breaker.throttled
     while: refusal > 0
     times: 20
     label: Steady throttling
-    say: The caller rejects some of its own calls.
-    why: The fewer calls the dependency accepts, the fewer the caller sends.
+    say: The caller rejects some of its own calls, because the dependency has been accepting too few of them.
+    why: Even rejecting a call costs the dependency some work, so it is better not to send the call.
+    at: [gate, reason]
+answers:
+  - after: breaker.dependency_down
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and state = open and dependency = down
+    say: The dependency goes down, but callers see no difference yet, because the breaker is already open.
+    why: The breaker finds out only when its wait ends and it lets a test call through.
+  - after: breaker.dependency_down
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and dependency = down and (state = closed or state = half-open)
+    wait-ms: 10000
+    until: state = open
+    tone: trouble
+    say: The dependency is down, so its calls failed until the breaker opened.
+    otherwise: The dependency is down, but the breaker has not counted enough failures to open.
+    why: The breaker is not told about an outage. It opens once the failures meet its trip rule.
+    at: [gate, reason]
+  - after: breaker.dependency_down
+    if: dial.breaker = on and dial.throttle = none and dial.scope = host and dial.callers = 1 and dependency = partly and state.{host} = closed
+    wait-ms: 10000
+    until: state.{host} = open
+    tone: trouble
+    say: Host {host} is down, so its calls failed until its breaker opened.
+    otherwise: Host {host} is down, but its breaker has not counted enough failures to open.
+    why: Each breaker counts only the calls to its own host.
+    at: breaker/{host}
+  - after: breaker.dependency_up
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and dependency = up and (state = open or state = half-open) and flaws = none
+    wait-ms: 15000
+    until: state = closed
+    tone: recovery
+    say: The dependency is back and has passed the breaker's test, so the breaker closes.
+    otherwise: The dependency is back, but the breaker has not closed, because no test has succeeded yet.
+    why: The breaker is not told about a recovery. It finds out from a test call, or probe, after its wait.
+    at: [gate, reason]
+  - after: breaker.dependency_up
+    if: dial.breaker = on and dial.throttle = none and dial.scope = host and dial.callers = 1 and (state.{host} = open or state.{host} = half-open) and flaws = none
+    wait-ms: 15000
+    until: state.{host} = closed
+    tone: recovery
+    say: Host {host} is back and has passed its breaker's test, so that breaker closes.
+    otherwise: Host {host} is back, but its breaker has not closed, because no test has succeeded yet.
+    why: A breaker is not told about a recovery. It finds out from a test call, or probe, after its wait.
+    at: breaker/{host}
+  - after: breaker.dependency_up
+    if: dependency = up and dial.throttle = none and count(state.* != closed) = 0
+    say: The dependency is back. No breaker is open, so calls can reach it right away.
+    why: A closed breaker lets every call through.
+  - after: [breaker.dependency_down, breaker.dependency_up, dial.turned]
+    if: dial.throttle != none and dial.callers = 1 and dial.scope = service and dial.arrivals != none
+    wait-ms: 10000
+    say: Ten seconds after the change, the caller rejects each call with a probability of <refusal%>.
+    why: The fewer calls the dependency has accepted recently, the more the caller rejects.
+    at: [gate, reason]
+  - after: breaker.call_failed
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and state = closed and dial.trip contains consecutive and failures > 0
+    say: Call {call} fails. The count of failures in a row is now <failures>, too few to open the breaker.
+    why: A few failures may be bad luck, so the breaker waits until they meet its trip rule.
+    at: [gate, reason]
+  - after: breaker.call_succeeded
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and state = closed and dial.trip contains consecutive and failures = 0
+    say: Call {call} succeeds, so the breaker is closed, with no failures counted against the dependency.
+    why: This breaker counts failures in a row, and one success resets the count.
+    at: [gate, reason]
+  - after: breaker.call_refused
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and state = open
+    say: Call {call} never reaches the dependency, because the breaker is open.
+    why: An open breaker rejects every call until its wait is over, even one that would have succeeded.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = timeout and last = starved
+    say: The new timeout applies only to new calls, so the stuck calls still hold their threads.
+    why: A call gets its deadline when it starts. Rerun the scenario to use this timeout from the beginning.
+    at: [threads, caller]
+  - after: dial.turned
+    if: event.dial = errors and dial.errors = 100 %
+    tone: trouble
+    say: The dependency starts failing every call.
+    why: The breaker is not told. It can only count the calls that fail.
+    at: [dependency, caller]
+  - after: dial.turned
+    if: event.dial = errors and dial.errors = 0 % and dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and state = open and dependency = up
+    say: The dependency stops returning errors, but the open breaker cannot know that yet.
+    why: No calls reach the dependency until the breaker's wait is over.
+    at: [dependency, caller]
+  - after: dial.turned
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and dial.arrivals != none and state = closed
+    wait-ms: 15000
+    until: state = open
+    say: With the new setting, the calls have met the trip rule, so the breaker opens.
+    otherwise: The breaker has stayed closed for 15 s with the new setting, because the calls have not met its trip rule.
+    why: The trip rule decides how many failed or slow calls it takes to open the breaker.
+    at: [gate, reason]
+  - after: dial.turned
+    if: dial.breaker = on and dial.throttle = none and dial.arrivals != none
+    wait-ms: 15000
+    watch: openings
+    say: ["In 15 s with the new setting, the number of times that a breaker has opened rose from {before} to {after}.", "No breaker has opened again in 15 s with the new setting."]
+    why: A breaker opens when the failures meet its trip rule, and reopens when the dependency fails its test.
+    at: [gate, reason]
+  - after: dial.turned
+    if: dial.arrivals != none
+    wait-ms: 5000
+    watch: overall.failed
+    say: ["In 5 s with the new setting, the number of failed calls rose from {before} to {after}.", "No call has failed in 5 s with the new setting."]
+    why: The count includes calls that were rejected or found no free thread.
+    at: caller

@@ -16,10 +16,10 @@ scenarios:
       arrow lb->web
       arrow web->db
       run 1 s
-      note "Three web servers share one database. Select + on an arrow to insert a part." auto
+      note "Three web servers share one database, and users send 25 requests per second. Which part limits the system?" at "part/db" why "A system can go no faster than its slowest part, the bottleneck." auto
       run 39 s
       expect bottleneck = db and queue.web > 100
-      note "Requests pile up at the web servers, but the database is the bottleneck."  # TRY Select + between web and db, and insert a cache.
+      note "Requests pile up at the web servers, but the database is the **bottleneck**. Select + on its arrow to insert a cache." at "part/web" try "give the database more workers" "workers db 4" why "Each web worker waits for the database, so more web servers would not help."
   - name: A lost cache server
     id: a-lost-cache-server
     description: One of three cache servers is down for 5 s. The database handles 20 requests per second, and a miss gets three attempts of 500 ms each.
@@ -41,7 +41,7 @@ scenarios:
       arrow web->mem
       arrow mem->db timeout=500ms attempts=3
       run 8 s
-      note "One of three cache servers is down for 5 s. The database handles 20 requests per second, and a miss gets three attempts of 500 ms each." auto
+      note "Users send 90 requests per second, but the database can handle only 20. It depends on the **cache** to answer the rest." at "part/mem" why "A miss goes to the database, and gets three attempts of 500 ms each." auto
       run 2 s
       crash mem2
       run 5 s
@@ -51,7 +51,7 @@ scenarios:
       queue db 4
       run 26 s
       expect goodput.rate > 50
-      note "The outage outlasted the crash, and ended only when the database limited its queue."  # TRY Rewind to before the crash, and limit the database queue there.
+      note "The outage outlasted the crash, and ended only when the database limited its queue." at "part/db" try "flush the cache" "flush mem" why "A short queue keeps responses within the timeout, so each one refills the cache."
   - name: A checkout with a queue
     id: a-checkout-with-a-queue
     description: Each checkout checks the stock and queues an email. The mailer is down for 10 s.
@@ -71,7 +71,7 @@ scenarios:
       arrow shop->outbox
       arrow outbox->mailer
       run 2 s
-      note "Each checkout checks the stock and queues an email. The mailer is down for 10 s." auto
+      note "Each checkout checks the stock and sends an email. Should a checkout fail just because the mailer is down?" at "part/outbox" why "The shop puts each email in a message queue, and does not wait for the mailer." auto
       run 1 s
       crash mailer
       run 10 s
@@ -79,7 +79,7 @@ scenarios:
       restart mailer
       run 6 s
       expect overall.failed = 0 and queue.outbox = 0
-      note "No checkout failed, because the queue held the emails until the mailer returned."  # TRY Crash stock1 instead. Why does the queue not help?
+      note "No checkout failed, because the **message queue** held the emails until the mailer returned." at "part/outbox" try "crash the stock database" "crash stock1" why "A queue helps only with work that can wait. A checkout needs the stock's response right away."
   - name: A slow database
     id: a-slow-database
     description: For 6 s, the database takes 20 times as long as usual. The web servers wait for it without a timeout.
@@ -97,7 +97,7 @@ scenarios:
       arrow lb->web
       arrow web->db
       run 2 s
-      note "For 6 s, the database takes 20 times as long as usual. The web servers wait for it without a timeout." auto
+      note "The web servers wait for the database without a **timeout**. What happens to them if it slows down?" at "arrow/web/db" why "A web worker cannot take another request while it waits for a call." auto
       run 1 s
       slow db x20
       run 6 s
@@ -105,7 +105,7 @@ scenarios:
       slow db x1
       run 5 s
       expect queue.web = 0
-      note "The web servers were healthy, but all of their workers were waiting for the database."  # TRY Rewind, and then add a timeout and a circuit breaker.
+      note "The web servers were healthy, but all of their workers were waiting for the slow database." at "part/web" try "repeat it with a timeout" "slow db x20" "timeout web->db 200 ms" why "Without a timeout, a slow part ties up its callers. This is how a failure cascades."
   - name: Retries prolong a crash
     id: retries-prolong-a-crash
     description: The only server is down for 5 s. Clients time out after 1 s and make up to four attempts.
@@ -119,14 +119,14 @@ scenarios:
       part web service workers=4 service=50..150ms
       arrow users->web timeout=1s attempts=4 base=1s
       run 2 s
-      note "The only server is down for 5 s. Clients time out after 1 s and make up to four attempts." auto
+      note "Clients time out after 1 s and make up to four attempts. Do these **retries** help when the only server crashes?" at "arrow/users/web" why "Retries hide a brief failure, but each one is more work for the server." auto
       run 1 s
       crash web
       run 5 s
       restart web
       run 10 s
       expect goodput.rate = 0 and queue.web > 100
-      note "The crash lasted 5 s, but the retries have kept the server overloaded ever since."  # TRY Rewind to before the crash, and add a retry budget.
+      note "The crash lasted 5 s, but retries have kept the server overloaded ever since." at "part/web" try "limit the queue" "queue web 4" why "Requests time out in the long queue, and their retries make the queue longer still."
   - name: A dead server attracts traffic
     id: a-dead-server-attracts-traffic
     description: The load balancer picks the server with the fewest open requests, and it has no health checks.
@@ -142,7 +142,7 @@ scenarios:
       arrow users->lb
       arrow lb->web
       run 2 s
-      note "The load balancer picks the server with the fewest open requests, and it has no health checks." auto
+      note "This load balancer picks the server with the fewest open requests, and has no **health checks**. What if a server crashes?" at "part/lb" why "The load balancer sees only how many requests are open, not whether they succeed." auto
       run 1 s
       crash web2
       run 5 s
@@ -150,7 +150,7 @@ scenarios:
       health-check lb 1 s
       run 7 s
       expect failure.rate = 0
-      note "One server of three crashed, but most requests failed until health checks found it."  # TRY Rewind, and change the algorithm to Round robin.
+      note "One server of three crashed, but most requests failed until health checks found it." at web2 try "restart web2" "restart web2" why "A crashed server fails its requests at once, so it always looks like the least busy."
 actions:
   - {verb: burst, label: Send a burst, quick: yes}
   - {verb: slow, label: Slow down a server, quick: yes}
@@ -273,6 +273,7 @@ rules:
   - title: A request arrives
     code: design/servers#arrive
     reason: A service holds its worker until its calls end, so a slow database blocks its callers too.
+    lesson: design/bottleneck
     lines:
       - text: "if the server is down: fail"
         events: [design.unreachable]
@@ -282,13 +283,14 @@ rules:
         values: "{server}"
       - text: "else if there is room: wait"
         events: [design.queued]
-        values: "{ahead} ahead"
+        values: ["{ahead} ahead at {server}", "{ahead} ahead"]
       - text: "else: reject the request"
         events: [design.dropped]
         values: "{server}"
   - title: A service calls other parts
     code: design/servers#call
     reason: A blocked worker does no work, but no other request can use it.
+    lesson: design/bottleneck
     lines:
       - text: "make the calls, holding the worker"
         events: [design.calling]
@@ -297,6 +299,7 @@ rules:
   - title: A server responds
     code: design/servers#respond
     reason: A response that comes after the timeout has used a worker for nothing.
+    lesson: design/metastable
     lines:
       - text: "if the work failed: return an error"
         events: [design.error]
@@ -311,6 +314,7 @@ rules:
   - title: Picking a server
     code: design/calls#pick
     reason: A caller does not know that a server has crashed unless it runs health checks.
+    lesson: design/lost-server
     lines:
       - text: "balancer: pick by its algorithm"
         events: [design.picked]
@@ -323,6 +327,7 @@ rules:
   - title: Looking up a key
     code: design/servers#look-up
     reason: Only a timely response fills the cache, so a cache cannot refill while its misses time out.
+    lesson: design/cache-aside
     lines:
       - text: "if the key is cached: respond"
         events: [design.hit]
@@ -338,6 +343,7 @@ rules:
   - title: An attempt times out
     code: design/calls#timeout
     reason: A timeout frees the caller, but the server still does the work.
+    lesson: design/metastable
     lines:
       - text: "count the attempt as failed"
         events: [design.timed_out]
@@ -346,6 +352,7 @@ rules:
   - title: An attempt fails
     code: design/calls#retry
     reason: Retries hide brief failures, but they multiply the load on a part that is overloaded.
+    lesson: design/metastable
     lines:
       - text: "if a retry is allowed: back off"
         events: [design.backing_off]
@@ -359,6 +366,7 @@ rules:
   - title: A client's call ends
     code: design/calls#answer
     reason: Only the clients' successful calls count as goodput, however busy the servers are.
+    lesson: design/bottleneck
     lines:
       - text: "on success: count it as goodput"
         events: [design.succeeded]
@@ -369,6 +377,7 @@ rules:
   - title: Circuit breaker
     code: design/calls#breaker
     reason: Failing fast frees the caller's workers, and gives the failing part time to recover.
+    lesson: design/challenges-overload
     lines:
       - text: "if too many attempts fail: open"
         events: [design.breaker_opened]
@@ -382,6 +391,7 @@ rules:
   - title: A queue gets a message
     code: design/messages#enqueue
     reason: The sender does not wait for the message to be processed.
+    lesson: design/challenges-overload
     lines:
       - text: "if there is room: accept it"
         events: [design.enqueued]
@@ -392,6 +402,7 @@ rules:
   - title: A queue delivers a message
     code: design/messages#deliver
     reason: A backlog builds up in the queue, and not at the servers behind it.
+    lesson: design/challenges-overload
     lines:
       - text: "give the oldest to a free worker"
         events: [design.delivered]
@@ -405,6 +416,7 @@ rules:
   - title: Health checks
     code: design/faults#check
     reason: These checks detect a crash, but not a server that is slow or returns errors.
+    lesson: design/lost-server
     lines:
       - text: "check every server"
         events: [design.checked]
@@ -417,6 +429,7 @@ rules:
   - title: A server crashes
     code: design/faults#crash
     reason: A cache moves the server's keys to other servers, but it cannot move their values.
+    lesson: design/lost-server
     lines:
       - text: "fail its requests, erase its cache"
         events: [server.crashed]
@@ -425,6 +438,7 @@ rules:
   - title: Remapping keys
     code: design/faults#remap
     reason: A key that moves to another cache server misses until it is stored there.
+    lesson: design/lost-server
     lines:
       - text: "find each key's new owner"
         events: [design.remapped]
@@ -435,33 +449,46 @@ events:
     label: Breaker opens
     title: ["The circuit breaker from {from} to {to} opens.", "The breaker to {to} opens."]
     if: "state.{from}.{to} = open"
+    say: "The circuit breaker from {from} to {to} opens, because too many attempts have failed."
+    at: ["badge/{from}/{to}", "part/{to}"]
     causes:
       - {after: [design.timed_out, design.dropped, design.unreachable, design.error, design.no_route, design.queue_full, design.missed]}
   - event: design.breaker_half_opened
     label: Breaker probes
     title: "The breaker to {to} allows a probe."
     if: "state.{from}.{to} = half-open"
+    at: ["badge/{from}/{to}", "part/{to}"]
     causes:
       - {after: design.breaker_opened}
   - event: design.breaker_closed
     label: Breaker closes
     title: ["The circuit breaker from {from} to {to} closes.", "The breaker to {to} closes."]
     if: "state.{from}.{to} = closed"
+    say: "The circuit breaker from {from} to {to} closes, because its probe succeeded."
+    why: A successful test call suggests that the part has recovered.
+    at: ["badge/{from}/{to}", "part/{to}"]
     causes:
       - {after: design.breaker_half_opened}
   - event: design.marked_down
     label: ["{server} unhealthy", Server unhealthy]
     title: "Health checks take {server} out of rotation."
+    say: "The load balancer takes {server} out of rotation, because it failed three health checks in a row."
+    why: One failed check could be a glitch, so the load balancer waits for several.
+    at: "{server}"
     causes:
       - {after: server.crashed, since: server.restarted}
   - event: design.marked_up
     label: ["{server} healthy", Server healthy]
     title: "Health checks put {server} back in rotation."
+    say: "The load balancer puts {server} back in rotation, because it passed two health checks in a row."
+    why: Requiring more than one check keeps an unstable server from flapping in and out.
+    at: "{server}"
     causes:
       - {after: server.restarted}
   - event: design.burst
     label: ["Burst of {count}", Burst]
     title: ["A burst of {count} requests comes from {part}.", "A burst of {count} requests arrives."]
+    at: "part/{part}"
   - event: design.flushed
     label: ["{server} flushed", Cache flushed]
     title: ["{all} are flushed.", "{server} is flushed."]
@@ -487,6 +514,7 @@ events:
   - event: design.sent
     causes:
       - {after: []}
+  - {event: dial.turned, at: ["part/{part}", "badge/{from}/{to}", chart/goodput]}
 failure: design.failed
 situations:
   - id: cache-stays-cold
@@ -499,8 +527,9 @@ situations:
     since: [server.restarted, server.slowed, design.flushed, design.burst]
     tone: trouble
     label: Metastable
-    say: "Metastable: the trigger is gone, but late responses cannot refill the cache."
+    say: "The trigger is gone, but responses come too late to refill the cache. This is a **metastable failure**."
     why: Misses time out in the long queue at {to}, so they store nothing, and the same keys miss again.
+    at: "part/{to}"
   - id: metastable
     after: design.queued
     per: part
@@ -511,7 +540,7 @@ situations:
     since: [server.restarted, server.slowed, design.flushed, design.burst]
     tone: trouble
     label: Metastable
-    say: "Metastable: the trigger is gone, but the system stays down."
+    say: "The trigger is gone, but the system stays overloaded. This is a **metastable failure**."
     why: The system handled this traffic before. Now the queue at {part} keeps growing instead of draining.
   - id: outage
     after: design.failed
@@ -520,8 +549,9 @@ situations:
     since: design.succeeded
     tone: trouble
     label: Outage
-    say: The system is down.
-    why: No request has succeeded in the last second.
+    say: "The system is down: no request has succeeded in the last second."
+    why: Servers may still be busy, but only responses that reach a client in time count as goodput.
+    at: chart/goodput
   - id: retry-storm
     after: design.timed_out
     per: to
@@ -529,8 +559,9 @@ situations:
     while: retry-rate.{from}.{to} > 0 and timeout-rate.{from}.{to} > 0 and abandoned >= 5 and state.{from}.{to} != open
     tone: trouble
     label: Retry storm
-    say: Retries add work, and timeouts take none away.
-    why: Calls to {to} time out, but their requests stay in the queue, and each retry adds another.
+    say: Calls to {to} time out, and their retries add even more work. This is a **retry storm**.
+    why: A timeout does not remove a request from the queue, and each retry adds another.
+    at: "part/{to}"
   - id: draining
     after: dial.turned
     per: part
@@ -541,6 +572,7 @@ situations:
     label: Backlog drains
     say: "{part} rejects new requests until its old backlog has drained."
     why: A lower queue limit does not remove the requests that are already waiting.
+    at: "part/{part}"
   - id: abandoned-work
     after: [design.wasted, design.queued]
     per: part
@@ -550,6 +582,7 @@ situations:
     label: Abandoned work
     say: Most of the queue at {part} is abandoned work.
     why: Its callers have given up, but the servers will process it anyway.
+    at: "part/{part}"
   - id: failing-fast
     after: design.rejected
     per: to
@@ -558,6 +591,7 @@ situations:
     label: Failing fast
     say: The open circuit breaker keeps calls from {from} away from {to}.
     why: Each attempt fails at once, so it adds no load.
+    at: ["badge/{from}/{to}", "part/{to}"]
   - id: black-hole
     after: design.picked
     per: server
@@ -566,7 +600,7 @@ situations:
     since: design.marked_down
     tone: trouble
     label: Black hole
-    say: The crashed server {server} attracts more than its share of the traffic.
+    say: Crashed server {server} attracts extra traffic, because it always looks like the least busy.
     why: Its requests fail at once, so it never has any open connections.
   - id: unreachable
     after: design.unreachable
@@ -587,21 +621,23 @@ situations:
     since: [server.restarted, design.added]
     tone: trouble
     label: Cache down
-    say: Every server of the cache {part} is down, so all requests bypass it.
+    say: This cache has no running server, so all requests bypass it.
     why: The part behind the cache now gets the requests that used to be hits.
+    at: "part/{part}"
   - id: remapped
     after: design.remapped
-    if: kind.{part} = cache and moved.fraction >= 0.01
+    if: kind.{part} = cache and moved.fraction >= 0.01 and moved.fraction < 1
     label: Keys remap
     say: <moved.fraction%> of the keys now belong to a different cache server.
     why: A key misses until its new owner has stored it.
+    at: "part/{part}"
   - id: cold-cache
     after: design.flushed
     per: part
     if: keys.{part} = 0
     tone: trouble
     label: Cold cache
-    say: The cache {part} is empty.
+    say: This cache is now empty, so every key misses at first.
     why: Each key misses until a successful call stores it again.
   - id: refilling
     after: design.finished
@@ -630,7 +666,7 @@ situations:
     while: demand-ratio.{part} > 1 and (bottleneck = {part} or bottleneck = none)
     tone: trouble
     label: Bottleneck
-    say: The <kind.{part}> is the bottleneck.
+    say: The <kind.{part}> cannot meet the demand, so it is the **bottleneck**.
     why: "{part} can handle <capacity.{part}> requests per second, but the demand is <demand.{part}>."
   - id: bottleneck
     after: design.queued
@@ -639,8 +675,8 @@ situations:
     while: queue.{part} >= 2 and blocked-share.{part} < 0.5
     tone: trouble
     label: Bottleneck
-    say: The <kind.{part}> is the bottleneck.
-    why: Requests wait at {part} while its workers are busy with other requests.
+    say: Requests queue at {part}, because its workers are busy. It is the **bottleneck**.
+    why: A queue drains only while the servers finish requests faster than new ones arrive.
   - id: blocked
     after: design.queued
     per: part
@@ -649,7 +685,7 @@ situations:
     since: [design.burst, dial.turned]
     tone: trouble
     label: Workers blocked
-    say: Requests wait at {part}, whose workers are blocked.
+    say: Requests queue at {part}, because its workers are blocked, waiting for their own calls.
     why: A worker waits for its calls to end, so an overloaded or slow part holds up its callers too.
   - id: long-line
     after: design.queued
@@ -658,8 +694,8 @@ situations:
     if: blocked-share.{part} >= 0.9 and queue.{part} >= 100 and dial.queue.{part} = none and abandoned < 5
     tone: trouble
     label: Long waits
-    say: At least 100 requests are waiting at {part}.
-    why: Its queue has no limit, so overload causes longer waits instead of rejections.
+    say: At least 100 requests are waiting at {part}, because its queue has no limit.
+    why: Without a limit, overload causes longer and longer waits instead of rejections.
   - id: rejecting
     after: design.dropped
     per: server
@@ -681,6 +717,7 @@ situations:
     label: Timeouts
     say: Calls from {from} to {to} are timing out.
     why: The caller stops waiting, but the work that it sent goes on.
+    at: ["badge/{from}/{to}", "part/{to}"]
   - id: backlog
     after: design.enqueued
     per: part
@@ -690,8 +727,9 @@ situations:
     since: [server.restarted, design.added]
     tone: trouble
     label: Backlog grows
-    say: Messages are piling up in the queue {part}.
+    say: Messages pile up in this queue, because they arrive faster than its consumers take them.
     why: The queue accepts them even when no consumer is free, so their senders do not have to wait.
+    at: "part/{part}"
   - id: drained
     after: design.delivered
     per: part
@@ -699,8 +737,9 @@ situations:
     if: queue.{part} = 0
     tone: recovery
     label: Backlog drained
-    say: The queue {part} has no backlog left.
+    say: The consumers have caught up, so this queue has no backlog left.
     why: It held the messages until a worker was free to take them.
+    at: "part/{part}"
   - id: failing
     after: design.failed
     times: 3
@@ -710,6 +749,7 @@ situations:
     label: Requests fail
     say: Requests are failing.
     why: A request fails when a call that it depends on has no attempts left.
+    at: chart/goodput
   - id: recovered
     after: design.succeeded
     follows: [cache-stays-cold, metastable, retry-storm, abandoned-work, failing-fast, black-hole, unreachable, misses-overload, over-capacity, blocked]
@@ -719,6 +759,7 @@ situations:
     label: Recovered
     say: The system has recovered.
     why: Requests are succeeding, and the queues are short.
+    at: chart/goodput
   - id: cache-hides-load
     after: design.succeeded
     times: 30
@@ -737,3 +778,62 @@ situations:
     label: Healthy
     say: The clients' requests are succeeding.
     why: No server is a bottleneck.
+    at: chart/goodput
+answers:
+  - after: server.crashed
+    if: count(kind.* = cache) = 0 and count(kind.* = balancer) = 0 and count(kind.* = queue) > 0
+    wait-ms: 900
+    watch: overall.failed
+    say: ["With {server} down, the number of failed client requests rose from {before} to {after} within a second.", "{server} is down, but no client request has failed since the crash."]
+    why: A request fails only if it has to wait for the crashed server. Work behind a message queue can be done later.
+  - after: server.crashed
+    if: count(kind.* = cache) = 0
+    tone: trouble
+    say: "{server} crashes, so any request that is sent to it fails at once."
+    why: Callers are not told about a crash. Only health checks or a circuit breaker can keep requests away.
+  - after: server.restarted
+    if: count(kind.* = cache) = 0
+    say: "{server} is running again, and can handle <capacity.{server}> requests per second."
+    why: A load balancer with health checks uses it again only after it passes two in a row.
+  - after: server.slowed
+    say: ["{server} now takes {factor} times as long, so its capacity in requests per second is <capacity.{server}>.", "{server} is back to normal speed, and can handle <capacity.{server}> requests per second."]
+    why: Capacity is the number of workers divided by the time that each request takes.
+  - after: dial.turned
+    if: event.dial = queue and queue.{part} >= 50 and dial.queue.{part} <= 6
+    say: With its new queue limit, {part} rejects new requests until its old backlog has drained.
+    why: A lower queue limit does not remove the requests that are already waiting.
+    at: "part/{part}"
+  - after: dial.turned
+    if: event.dial = health-check and dial.health-check.{part} != none and crashed > 0
+    say: The load balancer now sends **health checks**, and will avoid any server that fails three in a row.
+    why: A crashed server cannot report its own failure, so the load balancer has to keep asking.
+    at: "part/{part}"
+  - after: dial.turned
+    if: (event.dial = timeout or event.dial = breaker) and kind.{from} = service
+    wait-ms: 5000
+    say: After 5 s, the queue length at {from} is <queue.{from}>, and the clients' failure rate is <failure.rate> per second.
+    why: A timeout or an open breaker frees the caller's workers by failing calls. It does not make {to} any faster.
+    at: "part/{from}"
+  - after: [dial.turned, design.added]
+    if: not (failure.rate = 0 and count(queue.* >= 10) = 0)
+    wait-ms: 20000
+    until: failure.rate = 0 and count(queue.* >= 10) = 0 and goodput.rate > 0
+    tone: recovery
+    say: "The system has recovered since your change: the queues are short, and no request failed in the last second."
+    otherwise: After 20 s, there are still failures or long queues. Goodput is <goodput.rate> per second.
+    why: A backlog drains only while the servers finish work faster than it arrives.
+    at: ["part/{part}", chart/goodput]
+  - after: [design.burst, design.flushed]
+    wait-ms: 2000
+    watch: overall.failed
+    say: ["Within 2 s, the number of failed requests rose from {before} to {after}.", "No request has failed in 2 s, but requests have had to wait for <bottleneck>, the bottleneck.", "The system has absorbed the extra work for 2 s without a failed request."]
+    why: Extra work waits in queues. Requests fail only if a queue is full, a call times out, or a server fails.
+    at: chart/goodput
+  - after: [dial.turned, design.added]
+    wait-ms: 5000
+    until: not (failure.rate = 0 and count(queue.* >= 10) = 0)
+    tone: trouble
+    say: "Since your change, requests have begun to fail or pile up."
+    otherwise: "The system keeps up after your change: no request has failed, and the queues are short."
+    why: Requests pile up when a part gets more than it can handle, and fail when a queue is full or a call times out.
+    at: chart/goodput

@@ -11,13 +11,13 @@ scenarios:
       topic paxos
       learners 0
       seed 1
-      note "Three acceptors must agree on one value and never change it. Proposer P1 wants x. A moment later, its rival P2 will try to get y chosen instead." auto
+      note "Three **acceptors** must agree on one value and never change it. But **proposer** P1 wants x, and P2 wants y." at P1 why "No server is in charge, so the rules alone must keep two proposers from both succeeding." auto
       propose P1 x
       run until messages = none
       propose P2 y
       run until messages = none
       expect chosen = x and P2.value = x
-      note "P2 wanted y, but it found x in phase 1, so both proposers agree on x."  # TRY Crash an acceptor, and propose another value. Can it replace x?
+      note "P2 wanted y, but it found x in phase 1, so both proposers agree on x." at P2 try "crash A3 and propose z" "crash A3" "propose P2 z" why "Any two majorities share an acceptor, so phase 1 always finds a value that is already chosen."
   - name: One proposer
     id: one-proposer
     description: Three acceptors must agree on one value and never change it. Proposer P1 first checks for an earlier value, and then proposes x. Learner L1 hears the result.
@@ -29,11 +29,11 @@ scenarios:
       topic paxos
       proposers 1
       seed 1
-      note "Three acceptors must agree on one value and never change it. Proposer P1 first checks for an earlier value, and then proposes x. Learner L1 hears the result." auto
+      note "Three **acceptors** must agree on one value, even if one of them crashes. **Proposer** P1 wants that value to be x." at P1 why "A value is chosen once a majority accepts it. The learner, L1, only needs to find out the result." auto
       propose P1 x
       run until messages = none
       expect chosen = x
-      note "A majority accepted x. Every later majority overlaps it, so x can never change."  # TRY Propose two more values. Can either replace x?
+      note "A majority accepted x. Every later majority overlaps that one, so x can never change." at A2 try "propose y" "propose P1 y" why "A later ballot must ask a majority first, and at least one of those acceptors will report x."
   - name: Dueling proposers
     id: dueling-proposers
     description: Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value.
@@ -45,13 +45,13 @@ scenarios:
       topic paxos
       backoff on
       seed 3
-      note "Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value." auto
+      note "P1 wants x, and P2 wants y. What if both ask the same acceptors at almost the same time?" at P2 why "Each attempt has a unique ballot number, so the acceptors can always tell which one has priority." auto
       propose P1 x
       run 12 ms
       propose P2 y
       run until P1.phase = done and P2.phase = done
       expect chosen = y and P1.value = y
-      note "P1 lost the race and adopted y, so both proposers agree."  # TRY Propose two more values. Can either replace y?
+      note "P1 lost the race and adopted y, so both proposers agree." at P1 try "propose z" "propose P2 z" why "When P1 retried, the promises reported y, and a proposer must use the reported value with the highest ballot."
   - name: A late proposer
     id: a-late-proposer
     description: P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough.
@@ -67,13 +67,13 @@ scenarios:
       given A3 accepted=1.P1=x
       given A5 accepted=1.P1=x
       seed 1
-      note "P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough." auto
+      note "A1, A3 and A5 have accepted x, so it is chosen. But P2 does not know that, and it wants y." at P2 why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors." auto
       propose P2 y
       drop prepare P2->A1
       drop prepare P2->A3
       run until P2.phase = done
       expect chosen = x and P2.value = x
-      note "P2 wanted y, but A5 reported x, so x stays chosen."  # TRY Crash A5, and propose again. Every quorum still finds x.
+      note "Only A5 was in both majorities, but its report was enough: P2 proposed x instead of y." at A5 try "crash A5 and propose again" "crash A5" "propose P2 y" why "Any two majorities share at least one acceptor, so a chosen value is always reported."
   - name: Two acceptors crash
     id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.
@@ -86,13 +86,13 @@ scenarios:
       proposers 1
       acceptors 5
       seed 3
-      note "Three of five acceptors are still a quorum, so a value is chosen." auto
+      note "P1 wants x chosen, but acceptors can crash at any time. How many of the five does it need?" at P1 why "A protocol that waited for every acceptor could be stopped by a single crash." auto
       propose P1 x
       crash A4
       crash A5
       run until P1.phase = done
       expect chosen = x
-      note "Three of five acceptors were enough to choose x."  # TRY Crash a third acceptor, and propose again.
+      note "Three of five acceptors are a majority, so they chose x without A4 and A5." at P1 try "crash a third and propose y" "crash A3" "propose P1 y" why "With 2f + 1 acceptors, a majority remains after f crashes."
   - name: Multi-Paxos
     id: multi-paxos
     description: A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log.
@@ -105,7 +105,7 @@ scenarios:
       proposers 1
       multi on
       seed 1
-      note "A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log." auto
+      note "A log needs one decision per **slot**, and each decision takes two round trips. Can P1 do better?" at P1 why "Phase 1 does not depend on the value, so one Prepare request can cover many slots." auto
       propose P1 a
       settle
       propose P1 b
@@ -113,7 +113,7 @@ scenarios:
       propose P1 c
       run until L1.executed = 3
       expect P1.ballot = 1.P1
-      note "One round of phase 1 served all three slots."  # TRY Propose a value, and watch it skip phase 1.
+      note "One round of phase 1 served all three slots. This is **Multi-Paxos**." at P1 try "propose another command" "propose P1 d" why "The promises cover every later slot, until another proposer starts a higher ballot."
   - name: Replacing acceptors
     id: replacing-acceptors
     description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.
@@ -129,14 +129,14 @@ scenarios:
       alpha 2
       members 3
       seed 1
-      note "The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4." auto
+      note "A1, A2 and A3 decide this log. How can A4 and A5 replace two of them without stopping it?" at A4 why "If servers disagreed about who the acceptors are, two separate majorities could choose different commands." auto
       propose P1 a
       propose P1 A3+A4+A5
       propose P1 b
       propose P1 c
       run until chosen.4 = c
       expect members.4 = A3 A4 A5
-      note "A command in the log made A3, A4 and A5 the acceptors for slot 4."  # TRY Crash A1 and A2, and propose a value.
+      note "The command in slot 2 made A3, A4 and A5 the acceptors from slot 4 on." at A4 try "crash A1 and A2, then propose" "crash A1" "crash A2" "propose P1 d" why "A change takes effect α slots later, and α is 2 here. Everyone reads the same log, so all agree on each slot's acceptors."
 actions:
   - verb: propose
     label: Propose a value
@@ -194,6 +194,7 @@ rules:
   - title: 1a. Proposer starts a ballot
     code: paxos/proposer#prepare
     reason: Ballots are unique and ordered, so acceptors can always tell which one is higher.
+    lesson: paxos/ballots
     lines:
       - text: b = a ballot above any it has seen
         events: [paxos.proposed]
@@ -207,6 +208,7 @@ rules:
   - title: 1b. Acceptor receives Prepare(b)
     code: paxos/acceptor#promise
     reason: The promise keeps lower ballots from changing what this acceptor has reported.
+    lesson: paxos/one-proposer
     lines:
       - text: "if b ≥ promised:"
       - text: "  promised = b"
@@ -218,10 +220,11 @@ rules:
   - title: 2a. Proposer receives a Promise
     code: paxos/proposer#adopt-value
     reason: Quorums overlap, so if a value is already chosen, at least one promise reports it.
+    lesson: paxos/later-adopts
     lines:
       - text: wait for a quorum
         events: [paxos.promise_counted]
-        values: "{promises} of {needed}"
+        values: "{promises} of {needed} needed"
         flaws: [waits-for-all]
       - text: v = value with the highest ballot
         events: [paxos.value_adopted, paxos.slot_fixed]
@@ -238,6 +241,7 @@ rules:
   - title: 2b. Acceptor receives Accept(b, v)
     code: paxos/acceptor#accept
     reason: A value is chosen as soon as a quorum has accepted it in the same ballot.
+    lesson: paxos/one-proposer
     lines:
       - text: "if b ≥ promised:"
         flaws: [accepts-below-promise]
@@ -252,6 +256,7 @@ rules:
   - title: Acceptor receives a lower ballot
     code: paxos/acceptor#nack
     reason: The proposer of the higher ballot relies on this acceptor's promise.
+    lesson: paxos/duel
     lines:
       - text: reply Reject(b)
         events: [paxos.refused]
@@ -259,6 +264,7 @@ rules:
   - title: Proposer receives Reject(b)
     code: paxos/proposer#abandon
     reason: A random delay gives the competing proposer time to finish.
+    lesson: paxos/duel
     lines:
       - text: "if ballot b is over: ignore it"
         events: [paxos.nack_ignored]
@@ -273,10 +279,11 @@ rules:
   - title: Any server receives Accepted(b, v)
     code: paxos/learner#learn
     reason: A value is chosen only when a quorum has accepted it in the same ballot.
+    lesson: paxos/one-proposer
     lines:
       - text: count acceptors for b
         events: [paxos.accept_counted, paxos.vote_counted]
-        values: "{votes} of {needed}"
+        values: "{votes} of {needed} needed"
       - text: "on a quorum: learn v"
         events: [paxos.done, paxos.learned]
         values: "{value}"
@@ -286,6 +293,7 @@ rules:
         values: "from {acceptor}"
   - title: Proposer receives a late Promise
     reason: A reply about a finished phase or an abandoned ballot changes nothing.
+    lesson: paxos/one-proposer
     lines:
       - text: ignore it
         events: [paxos.promise_ignored]
@@ -293,6 +301,7 @@ rules:
   - title: Multi-Paxos leader
     code: paxos/proposer#lead
     reason: With a stable leader, each command takes one round trip instead of two.
+    lesson: paxos/multi
     lines:
       - text: "on a command: add it to the queue"
         events: [paxos.proposed]
@@ -311,6 +320,7 @@ rules:
   - title: Reconfiguration
     code: paxos/reconfiguration#window
     reason: The delay lets the leader know a slot's acceptors before it proposes there.
+    lesson: paxos/reconfiguration
     lines:
       - text: a change in slot i applies at i + α
         events: [paxos.reconfigured]
@@ -325,24 +335,29 @@ rules:
         values: "slot {slot} waits"
         flaws: [ignores-alpha]
 events:
-  - {event: paxos.proposed, label: ["{proposer} gets {value}", New value]}
+  - event: paxos.proposed
+    label: ["{proposer} gets {value}", New value]
+    cases:
+      - {with: ballot, label: ["{proposer} gets {value}", New value], say: "{proposer} gets the command {value}. It already leads with ballot {ballot}, so it skips phase 1.", why: "The promises for that ballot cover all later slots, so a command needs only one round trip."}
   - event: paxos.prepared
     label: "Ballot {ballot}"
     title: ["{proposer} asks the acceptors to promise ballot {ballot}.", "{proposer} starts ballot {ballot}."]
-    say: ["{proposer} starts ballot {ballot} for slots {instances}.", "{proposer} starts ballot {ballot}."]
+    say: ["{proposer} asks the acceptors to promise ballot {ballot} for slots {instances}.", "{proposer} starts phase 1 by asking the acceptors to promise ballot {ballot}."]
     if: "{proposer}.phase = preparing and {proposer}.ballot = {ballot}"
     causes:
       - {after: [paxos.abandoned, paxos.proposed]}
   - event: paxos.refused
     label: "{acceptor} rejects {ballot}"
     title: ["{acceptor} promised {promised}, so it rejects ballot {ballot}.", "{acceptor} rejects ballot {ballot}."]
+    say: "{acceptor} rejects ballot {ballot}, because it has already promised the higher ballot {promised}."
+    why: The proposer of the higher ballot relies on that promise. A lower ballot must not change what it was told.
     cases:
       - {flawed: yes, label: "{acceptor} rejects {ballot}"}
   - event: paxos.value_adopted
     label: ["{proposer} adopts {value}", Value adopted]
     title: ["Quorums overlap at {overlap}: {proposer} must propose {value}, not {own}.", "The quorums overlap at {overlap}, so {proposer} must propose {value}.", "Quorums overlap at {overlap}, so {proposer} adopts {value}.", "{proposer} must propose {value}, not {own}.", "{value} may already be chosen, so {proposer} must propose {value}.", "{proposer} must propose {value}."]
     overlaps: paxos.chosen
-    say: "{proposer} must propose {value}, not {own}."
+    say: ["{proposer} wanted {own}, but must propose {value}, because a promise reported that value.", "{proposer} proposes {value}, because a promise reported that value."]
     if: "{proposer}.phase = accepting and {proposer}.value = {value}"
   - event: paxos.issued
     label: ["{proposer} proposes {value}", Proposal]
@@ -354,24 +369,49 @@ events:
   - event: paxos.abandoned
     label: "{ballot} abandoned"
     title: ["{acceptor} promised a higher ballot, so {proposer} abandons {ballot}.", "{proposer} abandons ballot {ballot}."]
+    say: "{proposer} abandons ballot {ballot}, because {acceptor} rejected it in favor of {promised}."
+    why: An acceptor rejects any ballot below its promise, so the proposer's best chance is a higher ballot.
   - event: paxos.chosen
     label: ["{value} chosen", Value chosen]
     title: ["{votes} of {acceptors} {acceptors|acceptor|acceptors} accepted {value}, so it is chosen.", "{value} is chosen."]
     if: "chosen contains {value}"
+    say: "The value {value} is **chosen**, because {votes} of {acceptors} {acceptors|acceptor|acceptors} accepted it in the same ballot."
     cases:
       - {flawed: yes, with: slot, label: ["{value} chosen", Value chosen], title: "{value} counts as chosen with only {votes} of {acceptors} {acceptors|vote|votes}.", if: "chosen.{slot} contains {value}"}
       - {flawed: yes, label: ["{value} chosen", Value chosen], title: "{value} counts as chosen with only {votes} of {acceptors} {acceptors|vote|votes}.", if: "chosen contains {value}"}
-      - {with: slot, label: ["{value} chosen", "Slot {slot} chosen"], title: ["A quorum accepted {value}, so it is chosen in slot {slot}.", "{value} is chosen in slot {slot}."], if: "chosen.{slot} contains {value}"}
+      - {with: slot, label: ["{value} chosen", "Slot {slot} chosen"], title: ["A quorum accepted {value}, so it is chosen in slot {slot}.", "{value} is chosen in slot {slot}."], say: "The command {value} is **chosen** in slot {slot}, because {votes} of {acceptors} {acceptors|acceptor|acceptors} accepted it.", if: "chosen.{slot} contains {value}"}
   - event: paxos.learned
     label: ["{learner} learns {value}", Value learned]
+    say: "{learner} learns that {value} is chosen, because a quorum has reported accepting it."
     cases:
-      - {with: slot, label: ["{learner} learns {value}", Value learned], if: "{learner}.learned.{slot} = {value}"}
-  - {event: paxos.leading, label: "{proposer} leads", if: "{proposer}.phase != idle and {proposer}.ballot = {ballot}"}
+      - {flawed: yes, label: ["{learner} learns {value}", Value learned]}
+      - {with: slot, label: ["{learner} learns {value}", Value learned], say: "{learner} learns that {value} is chosen in slot {slot}, because a quorum has reported accepting it.", if: "{learner}.learned.{slot} = {value}"}
+  - event: paxos.leading
+    label: "{proposer} leads"
+    if: "{proposer}.phase != idle and {proposer}.ballot = {ballot}"
+    say: "{proposer} becomes the **leader**, because a quorum has promised ballot {ballot}."
   - {event: paxos.reconfigured, label: New members, title: ["{members} take over from slot {first}.", "New acceptors take over from slot {first}."]}
   - {event: paxos.decided_by_hand, label: Your decision, title: "{node} follows your decision."}
   - {event: paxos.sent_by_hand, label: Request sent}
-  - {event: paxos.promised, if: "{acceptor}.promised = {ballot}"}
+  - event: paxos.promised
+    tell: always
+    say: ["{all} promise to reject any ballot below {ballot}.", "{acceptor} promises ballot {ballot}, and reports that it accepted {value} in ballot {accepted}.", "{acceptor} promises to reject any ballot below {ballot}."]
+    why: An acceptor promises unless it has already promised a higher ballot. Its response includes any value that it has accepted.
+    if: "{acceptor}.promised = {ballot}"
+    cases:
+      - {flawed: yes, if: "{acceptor}.promised = {ballot}"}
   - {event: paxos.promise_counted, if: "{proposer}.ballot = {ballot}"}
+  - event: paxos.accepted
+    tell: always
+    say: "{acceptor} accepts {value}, because it has not promised a ballot above {ballot}."
+    why: One acceptance does not settle anything. A value is chosen only when a quorum accepts it in the same ballot.
+    cases:
+      - {flawed: yes, at: "{acceptor}"}
+      - {with: slot, say: "{acceptor} accepts the command {value} for slot {slot}, because it has not promised a higher ballot.", why: Each slot is a separate decision. A command is chosen when a quorum accepts it there., if: chosen = none}
+  - event: paxos.done
+    say: ["{proposer} learns that {value} is chosen in slot {slot}, because a quorum has responded with Accepted.", "{proposer} learns that {value} is chosen, because a quorum has responded with Accepted."]
+    cases:
+      - {flawed: yes, at: "{proposer}"}
 messages:
   - {kind: prepare, name: Prepare}
   - {kind: promise, name: Promise}
@@ -386,8 +426,8 @@ situations:
     since: [server.crashed, network.partitioned]
     tone: trouble
     label: Livelock
-    say: "Livelock: the proposers keep interrupting each other."
-    why: Each higher ballot blocks the one before it, so nothing is chosen.
+    say: "The proposers keep interrupting each other with higher ballots, so nothing is chosen. This is **livelock**."
+    why: Each new promise makes an acceptor reject the previous ballot's Accept request. Random backoff lets one proposer finish.
   - id: livelock-ends
     after: paxos.chosen
     follows: livelock
@@ -400,15 +440,16 @@ situations:
     if: chosen = none and flaws = none and (count(*.phase = preparing) >= 2 or count(*.phase = accepting) >= 1)
     times: 1
     label: Rival ballots
-    say: "{proposer} competes with another proposer's ballot."
+    say: "{proposer} starts ballot {ballot} while another proposer's ballot is still in progress."
     why: An acceptor that promises the higher ballot rejects the lower one.
   - id: no-quorum
     after: [paxos.promise_counted, network.lost, network.dropped]
     while: messages = none and count(*.phase = preparing) >= 1
     tone: trouble
     label: No quorum
-    say: A ballot is stuck without enough promises.
-    why: No more responses are on their way, so phase 2 cannot begin.
+    say: A ballot is stuck without enough promises, because the missing requests or responses were lost.
+    why: Messages are lost at random, at a partition, or at a crashed server. Phase 2 cannot begin without a quorum.
+    at: ["{proposer}"]
   - id: quorum-returns
     after: paxos.chosen
     follows: no-quorum
@@ -417,6 +458,15 @@ situations:
       - "{value} chosen"
       - Value chosen
     say: Enough acceptors have responded, and {value} is chosen.
+    why: A ballot needs responses from only a quorum, so it can succeed although other messages are lost.
+  - id: message-lost
+    after: network.lost
+    if: dial.loss > 0 % and chosen = none
+    times: 1
+    since: paxos.prepared
+    label: Message lost
+    say: A message from {from} to {to} is lost, and neither of them is told.
+    why: Paxos expects lost messages. Each phase waits for a quorum of responses, and not for all of them.
   # The two phases are explained only in small runs, which have little else to tell.
   - id: phase-1
     after: paxos.prepared
@@ -473,5 +523,81 @@ situations:
     label:
       - "{proposer} adopts {value}"
       - Value adopted
-    say: "{proposer} gives up its own value, so {value} stays chosen."
+    say: "{proposer} gives up {own} and proposes {value}, because a promise reported that value."
     why: Its majority overlaps the one that chose {value}, so at least one promise had to report {value}.
+answers:
+  # A proposer's first attempt is told step by step. These entries are for the later ones.
+  - after: paxos.proposed
+    if: dial.multi = off and chosen != none and chosen != {value} and {proposer}.ballot != 1.P2 and flaws = none and broken = none
+    wait-ms: 500
+    until: "{proposer}.phase = accepting or {proposer}.phase = done"
+    tone: recovery
+    say: "{proposer} wanted {value}, but phase 1 reported <chosen>, so it must propose <chosen> again."
+    otherwise: "{proposer} did not get a quorum of promises, so it cannot propose {value}. The chosen value is still <chosen>."
+    why: Its quorum overlaps the one that chose <chosen>, so at least one promise had to report that value.
+  - after: paxos.prepared
+    if: dial.multi = off and event.ballot >= 2.P1
+    wait-ms: 500
+    until: "{proposer}.phase = done"
+    say: "{proposer} finishes both phases, and concludes that <{proposer}.value> is chosen."
+    otherwise: "{proposer} has not completed ballot {ballot}. It needs a value, and a quorum's support in both phases."
+    why: A proposer may use its own value only if no promise reports an accepted one.
+  - after: paxos.proposed
+    if: dial.multi = on and chosen.3 != none and flaws = none
+    wait-ms: 500
+    until: "{proposer}.waiting = none"
+    tone: recovery
+    say: "The command {value} is chosen, because a quorum accepted it."
+    otherwise: "{proposer} has not heard a quorum accept {value}, so the command is still waiting."
+    why: A leader that already has its promises skips phase 1, so each command takes one round trip.
+  - after: server.crashed
+    if: dial.multi = off and chosen != none and flaws = none and broken = none
+    say: "{server} crashes, but <chosen> stays chosen. A crash cannot undo the decision."
+    why: Acceptors save what they accept to disk, and every later quorum includes one that accepted <chosen>.
+  - after: server.crashed
+    if: flaws = none
+    say: "{server} crashes. Paxos can continue as long as a proposer can reach a quorum of acceptors."
+    why: No phase waits for a particular server, and any proposer can start a new ballot.
+  - after: server.restarted
+    if: flaws = none and {server}.promised != none
+    say: "{server} restarts, and still remembers its promise for ballot <{server}.promised>."
+    why: An acceptor writes to disk before it responds, because proposers rely on what it has told them.
+  - after: server.restarted
+    if: flaws = none
+    say: "{server} is running again, but the messages that it missed are lost."
+    why: The network does not keep messages for a crashed server. It takes part again when a new one reaches it.
+  - after: [network.partitioned, network.cut]
+    if: dial.multi = off and chosen != none and flaws = none and broken = none
+    say: Some messages can no longer get through, but <chosen> stays chosen on both sides.
+    why: A new ballot needs a quorum, and every quorum includes an acceptor that reports <chosen>.
+    at: [partition/0, P1]
+  - after: [network.partitioned, network.cut]
+    if: flaws = none
+    say: Some messages can no longer get through. A proposer can succeed only if it still reaches a quorum.
+    why: A proposer without a quorum gets stuck, so the two sides cannot choose different values.
+    at: [partition/0, P1]
+  - after: network.healed
+    if: cuts = none and partition = none
+    say: Messages get through again, but the lost ones are not resent. A stuck proposer needs a new ballot.
+    why: With backoff on, a proposer retries by itself. Otherwise, propose a value to start another ballot.
+    at: [P1, S1]
+  - after: network.dropped
+    if: flaws = none
+    say: "{to} never gets this message from {from}. Each phase needs only a quorum, so the others may be enough."
+    why: A lost message can stall a ballot, but it can never cause two values to be chosen.
+    at: "{to}"
+  - after: dial.turned
+    if: event.dial = backoff and dial.backoff = on
+    say: From now on, a proposer whose ballot fails retries after a random delay.
+    why: The delay gives a rival time to finish, which makes livelock unlikely.
+    at: [P1, S1]
+  - after: dial.turned
+    if: event.dial = backoff and dial.immediate-retry = off
+    say: From now on, a proposer whose ballot fails gives up.
+    why: Agreement never depends on retries, but progress does.
+    at: [P1, S1]
+  - after: dial.turned
+    if: event.dial = loss and dial.loss > 0 % and flaws = none
+    say: The network now loses messages at random. That can stall a ballot, but cannot change a chosen value.
+    why: Each phase waits for a quorum, so a missing response can only delay the decision.
+    at: [P1, S1]

@@ -67,12 +67,12 @@ scenarios:
       topic raft
       servers 5
       seed 23
-      note "Five servers need exactly one leader to order their writes. The ring around each server is a random timer. The first to time out asks for votes, and it needs three." auto
+      note "Five servers need one **leader** to order their writes, but they have none. Each ring is a random **election timer**." at S3 why "A server whose timer runs out asks the others for votes. Random timers make it unlikely that two ask at once." auto
       run until count(S*.role = candidate) >= 1
       run until leaders != none
       run 60 ms
       expect leaders = S3 and S3.term = 1
-      note "S3 timed out first and won a majority. With one vote per term, no rival could win."  # TRY Crash S3, and see which server takes over.
+      note "S3 timed out first and won a **majority**. With one vote per server in each term, no rival could win." at S3 try "crash the leader" "crash S3" why "Any two majorities share a server, and that server votes only once in a term."
   - name: Leader crashes
     id: leader-crashes
     description: The heartbeats stop, so the followers time out and elect a new leader.
@@ -86,11 +86,11 @@ scenarios:
       seed 23
       run until leaders != none
       settle
-      note "The heartbeats stop, so the followers time out and elect a new leader." auto
+      note "Every write goes through the leader, S3. How can the cluster survive without it?" at S3 why "Followers cannot see a crash. They can only notice that the leader's heartbeats have stopped." auto
       crash S3
       run until leaders != none
       expect count(S*.term = 2) = 4
-      note "The other servers elected a new leader for term 2."  # TRY Restart S3, and watch it rejoin as a follower.
+      note "S1 timed out first and won term 2, so the cluster accepts writes again. This is **failover**." at S1 try "restart the old leader" "restart S3" why "The four remaining servers are still a majority of five, so the election did not need S3."
   - name: Log replication
     id: log-replication
     description: The leader copies three commands to its followers and commits each one once a majority has stored it.
@@ -104,13 +104,13 @@ scenarios:
       seed 1
       timeout S1
       settle
-      note "The leader copies three commands to its followers and commits each one once a majority has stored it." auto
+      note "A write stored on only one server could be lost in a crash. The leader, S1, must copy it to the others." at S1 why "A write is committed once a majority stores it. Every later leader is then sure to have it." auto
       request S1 x=1
       request S1 y=2
       request S1 x=3
       run until count(S*.commit = 3) = 5
       expect same(S*.log)
-      note "All five servers committed the same commands in the same order."  # TRY Crash two followers, and then send another command.
+      note "All five servers have committed the same writes in the same order, so they hold the same data." at S1 try "write with two followers down" "crash S4" "crash S5" "request S1 y=4" why "Only the leader decides the order, and each follower applies its log from first entry to last."
   - name: Network partition
     id: network-partition
     description: The old leader is in the minority and cannot commit, while the majority elects a new leader.
@@ -124,7 +124,7 @@ scenarios:
       seed 1
       timeout S1
       settle
-      note "The old leader is in the minority and cannot commit, while the majority elects a new leader." auto
+      note "A **network partition** can separate a leader from most of its followers. Can both sides safely accept writes?" at S1 why "A leader that is cut off keeps running, and cannot tell whether the others have replaced it." auto
       partition S1 S2 | S3 S4 S5
       request S1 x=3
       run until count(S*.role = leader) = 2
@@ -135,7 +135,7 @@ scenarios:
       heal
       run until same(S*.log)
       expect S5.kv.x = 4
-      note "The majority committed x=4. The minority's x=3 was discarded."  # TRY Isolate the leader, send a command to each side, and heal.
+      note "Only the majority side could commit, so x=4 survives. S1's write, x=3, was never confirmed and is discarded." at S1 try "write to an isolated leader" "partition S5 | S1 S2 S3 S4" "request S5 x=5" why "Only two of five servers stored x=3, so no client was told that it had succeeded."
   - name: Split vote
     id: split-vote
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
@@ -150,12 +150,12 @@ scenarios:
       timeout S5
       settle
       crash S5
-      note "Two candidates get two votes each. Randomized timeouts break the tie in a later term." auto
+      note "The leader, S5, is down. What if two followers time out at the same moment?" at S5 why "A candidate needs three of the five votes, and only four servers are left to vote." auto
       timeout S1
       timeout S2
       run until leaders != none
       expect count(S*.term = 3) = 4
-      note "Term 2 had no winner. A random timeout broke the tie in term 3."  # TRY Crash the leader. Can three of five servers still elect one?
+      note "Term 2 had no winner. **Randomized timeouts** let S2 start term 3 alone, and it won." at S2 try "crash this leader too" "crash S2" why "Each server picks a new random timeout, so the same tie is unlikely to happen again."
 actions:
   - verb: request
     label: Send a command
@@ -241,6 +241,7 @@ rules:
   - title: Server starts an election
     code: raft/election#start-election
     reason: Random timeouts let one server start first, which makes split votes rare.
+    lesson: raft/election
     lines:
       - text: "with pre-vote: poll the others first"
         events: [raft.pre_vote_started, raft.pre_vote_counted]
@@ -255,6 +256,7 @@ rules:
   - title: Message has a higher term
     code: raft/election#adopt-term
     reason: A higher term means that a newer election has begun, so this server is out of date.
+    lesson: raft/election
     lines:
       - text: adopt the term; become a follower
         events: [raft.term_adopted, raft.stepped_down]
@@ -263,7 +265,8 @@ rules:
         flaws: [ignores-newer-term]
   - title: Server receives RequestVote
     code: raft/election#grant-vote
-    reason: Comparing logs ensures that a new leader has every committed entry.
+    reason: One vote per term prevents two winners, and the log check protects committed entries.
+    lesson: raft/election
     lines:
       - text: if term is current, no other vote cast
       - text: "    and log is up to date:"
@@ -278,6 +281,7 @@ rules:
   - title: Server trusts its leader
     when: dial.sticky = on or dial.reads = lease
     reason: While the leader is active, a vote request can only disrupt the cluster.
+    lesson: raft/check-quorum
     lines:
       - text: "if a leader may still be active:"
       - text: "  ignore RequestVote"
@@ -287,6 +291,7 @@ rules:
   - title: Server receives PreVote
     when: dial.prevote = on
     reason: A server that cannot win an election should not disrupt the current leader.
+    lesson: raft/pre-vote
     lines:
       - text: "if the proposed term is higher,"
       - text: "    no leader was heard recently,"
@@ -299,6 +304,7 @@ rules:
   - title: Candidate receives a vote
     code: raft/election#count-votes
     reason: Any two majorities share a server, and a server votes only once per term.
+    lesson: raft/election
     lines:
       - text: "if the election is over: ignore"
         events: [raft.vote_ignored]
@@ -315,6 +321,7 @@ rules:
   - title: Leader replicates its log
     code: raft/replication#heartbeat
     reason: Entries flow only from the leader, and its heartbeats prevent new elections.
+    lesson: raft/replication
     lines:
       - text: "on a command: append it to the log"
         events: [raft.request_accepted, raft.term_opened]
@@ -325,6 +332,7 @@ rules:
   - title: Follower receives AppendEntries
     code: raft/replication#append-entries
     reason: If the previous entry matches, the two logs are identical up to that point.
+    lesson: raft/replication
     lines:
       - text: "if the term is current: reset timer"
         events: [raft.heartbeat_heard]
@@ -353,6 +361,7 @@ rules:
   - title: Leader receives a reply
     code: raft/replication#commit-rule
     reason: Every future leader needs a vote from at least one server in this majority.
+    lesson: raft/replication
     lines:
       - text: "if rejected: lower nextIndex"
         events: [raft.backed_up]
@@ -371,6 +380,7 @@ rules:
   - title: Leader receives a read
     code: raft/clients#read
     reason: A leader that has been replaced without knowing it would return stale data.
+    lesson: raft/reads
     lines:
       - text: "confirm leadership with a majority"
         events: [raft.read_asked]
@@ -382,6 +392,7 @@ rules:
   - title: Leader changes the membership
     code: raft/membership#change-membership
     reason: The old and new configurations must never form two separate majorities.
+    lesson: raft/membership
     lines:
       - text: "allow only one change at a time"
         events: [raft.change_asked]
@@ -397,6 +408,7 @@ rules:
   - title: All servers
     code: raft/raft#stable-storage
     reason: Raft relies on durable replies, commands that run once, and majorities that overlap.
+    lesson: raft/disk
     lines:
       - text: "save term, vote, log before replying"
         flaws: [answers-before-disk]
@@ -413,12 +425,17 @@ events:
     label: ["{server} is a candidate", Election]
     title: "{server} starts an election for term {term}."
     if: "{server}.role = candidate and {server}.term = {term}"
+    say: "{server} becomes a **candidate** for term {term}, votes for itself, and asks the others for their votes."
+    cases:
+      - {flawed: yes, label: ["{server} is a candidate", Election], title: "{server} starts an election for term {term}.", if: "{server}.role = candidate and {server}.term = {term}"}
     causes:
       - {after: []}
   - event: raft.leader_elected
     label: ["{server} elected", Leader elected]
     title: ["{server} wins {votes} of {servers} {servers|vote|votes} and leads term {term}.", "{server} leads term {term}."]
     if: "{server}.role = leader and {server}.term = {term}"
+    say: "{server} becomes the leader of term {term}, because it has {votes} of {servers} {servers|vote|votes}, a **majority**."
+    why: Any two majorities share a server, and that server votes only once in a term.
     cases:
       - {flawed: yes, label: ["{server} elected", Leader elected], title: "{server} leads term {term} without the votes it needs.", if: "{server}.role = leader and {server}.term = {term}"}
       - {with: oldVotes, label: ["{server} elected", Leader elected], title: "{server} becomes the leader of term {term}.", if: "{server}.role = leader and {server}.term = {term}"}
@@ -426,18 +443,37 @@ events:
     label: "{server} steps down"
     title: ["{server} learns of term {term} and steps down.", "{server} steps down."]
     if: "{server}.role != leader"
+    cases:
+      - {flawed: yes, label: "{server} steps down", title: "{server} steps down.", if: "{server}.role != leader"}
+      - {with: leader, label: "{server} steps down", title: ["{server} learns of term {term} and steps down.", "{server} steps down."], why: A term has at most one leader. The other candidates give up when they hear from it., if: "{server}.role != leader"}
+      - {with: heard, label: "{server} steps down", title: "{server} steps down.", say: "{server} steps down, because too few servers have responded to it within an election timeout.", if: "{server}.role != leader"}
+      - {with: term, label: "{server} steps down", title: ["{server} learns of term {term} and steps down.", "{server} steps down."], say: "{server} steps down to follower, because it sees a higher term, {term}.", why: "Terms only increase, so a higher term tells a server that it has missed an election.", if: "{server}.role != leader"}
   - event: raft.request_accepted
     label: "Entry {index} added"
     title: ["{server} appends {command} to its log as entry {index}.", "{server} appends entry {index} to its log."]
     if: "{server}.role = leader and {server}.term = {term} and {server}.commit < {index}"
-  - {event: raft.request_refused, label: Command rejected}
+    say: "{server} appends the write {command} to its log as entry {index}. It is not committed yet."
+    cases:
+      - {flawed: yes, label: "Entry {index} added", title: ["{server} appends {command} to its log as entry {index}.", "{server} appends entry {index} to its log."], if: "{server}.role = leader and {server}.term = {term} and {server}.commit < {index}"}
+  - event: raft.request_refused
+    label: Command rejected
+    say: ["{server} rejects {command}, because it is handing leadership to {target}.", "{server} rejects {command}, because it is not the leader. It redirects the client to {leader}.", "{server} rejects {command}, because it is not the leader and does not know of one."]
+    why: Only one server at a time may decide the order of writes.
   - event: raft.committed
     label: "Entry {index} committed"
     title: "A majority stores entry {index}, so it is committed."
     if: "{server}.commit = {index}"
+    say: ["Entry {index} is **committed**, because {server} knows that at least {needed} of {servers} {servers|server|servers} {needed|stores|store} it.", "Entry {index} is **committed**, because majorities of both the old and the new servers store it."]
+    why: Any later leader needs a vote from one of these servers, which will not vote for a candidate with an older log.
+    at: "{server}"
     cases:
       - {flawed: yes, label: "Entry {index} committed", title: "{server} commits entry {index} before it is safe.", if: "{server}.commit = {index}"}
-  - {event: raft.entries_deleted, label: ["{server} truncates log", Log truncated], title: "{server} deletes its log entries from index {index} on."}
+  - event: raft.entries_deleted
+    label: ["{server} truncates log", Log truncated]
+    title: "{server} deletes its log entries from index {index} on."
+    say: "{server} deletes its entries from index {index} on, because they conflict with the leader's log."
+    cases:
+      - {flawed: yes, label: ["{server} truncates log", Log truncated], title: "{server} deletes its log entries from index {index} on."}
   - event: raft.pre_vote_started
     label: "{server} pre-vote"
     title: "{server} requests pre-votes for term {term}."
@@ -460,11 +496,35 @@ events:
     cases:
       - {with: old, label: Joint configuration, title: "{server} appends the joint configuration."}
   - {event: raft.timeout_ignored, label: Timeout ignored}
-  - {event: raft.vote_granted, if: "{voter}.voted = {candidate} and {voter}.term = {term}"}
+  - event: raft.vote_granted
+    tell: always
+    say: ["{all} vote for {candidate}, because they have not voted for anyone else in term {term}.", "{voter} votes for {candidate}, because it has not voted for anyone else in term {term}."]
+    why: A server has one vote per term. It also checks that the candidate's log is at least as up to date as its own.
+    if: "{voter}.voted = {candidate} and {voter}.term = {term}"
+    cases:
+      - {flawed: yes, if: "{voter}.voted = {candidate} and {voter}.term = {term}"}
   - {event: raft.term_adopted, if: "{server}.term = {term}"}
   - {event: raft.commit_withheld, if: "{server}.commit < {index}"}
   - {event: raft.commit_learned, if: "{server}.commit = {index}"}
   - {event: raft.heartbeat_sent, if: "{server}.role = leader"}
+  - event: raft.vote_denied
+    say: "{voter} ignores {candidate}'s request for a vote, because it believes that the current leader is still active."
+    why: While a leader is working, an election could only disrupt the cluster.
+    cases:
+      - {flawed: yes, at: "{voter}"}
+      - {with: voted, say: "{voter} refuses {candidate}, because it has already voted for {voted} in term {term}.", why: "If a server could vote twice, two candidates could both win a majority in the same term."}
+      - {with: asked, say: "{voter} refuses {candidate}, because the request is for term {asked} and {voter} is already in term {term}.", why: "A newer election has begun, so the older one no longer matters."}
+      - {with: index, say: "{voter} refuses {candidate}, because {candidate}'s log is less up to date than its own.", why: A leader with an older log could erase a write that is already committed.}
+      - {with: term, say: "{voter} refuses {candidate}, because it has already voted for itself in term {term}.", why: "A candidate votes for itself, and a server has only one vote per term."}
+  - event: raft.entries_appended
+    tell: always
+    say: ["{all} store entries from {leader}, and send acknowledgments.", "{server} stores {leader}'s entries up to index {index}, and sends an acknowledgment."]
+    why: The leader counts the acknowledgments to find out when a majority has an entry.
+  - {event: network.healed, at: ["{from}", S1]}
+  - event: raft.append_refused
+    cases:
+      - {with: old, say: "{server} rejects {leader}'s request from term {old}, because it is already in term {term}.", why: "The rejection carries the newer term, which makes an outdated leader step down."}
+      - {with: index, say: "{server} rejects {leader}'s request, because its log does not match the leader's at index {index}.", why: "This is the consistency check. The leader backs up until it finds an entry on which the logs agree."}
 messages:
   - {kind: request-vote, name: RequestVote}
 situations:
@@ -473,14 +533,14 @@ situations:
     while: count(*.role = leader) = 2 and flaws = none
     tone: trouble
     label: Two leaders
-    say: "There are two leaders: <leaders>."
+    say: "<leaders> both act as leader, because the older one has not heard of the new term."
     why: The one in the older term can no longer get a majority to accept new entries.
   - id: no-majority
     after: [raft.heartbeat_sent, raft.request_accepted]
     while: leaders = {server} and majority-leader = none and flaws = none
     tone: trouble
     label: No majority
-    say: "{server} still leads, but it cannot commit new entries."
+    say: "{server} still acts as leader, but it cannot commit new entries, because it cannot reach a majority."
     why: Committing takes a majority, and too few servers can still acknowledge its entries.
   - id: lost-write
     after: raft.entries_deleted
@@ -489,7 +549,7 @@ situations:
     since: raft.leader_elected
     tone: trouble
     label: Entries discarded
-    say: "{server} discards its conflicting entries, starting at index {index}."
+    say: "{server} discards its entries from index {index} on, because they conflict with the leader's log."
     why: A follower's log must match its leader's, so a write is safe only once it is committed.
   - id: one-leader
     after: [raft.stepped_down, server.crashed]
@@ -498,13 +558,14 @@ situations:
     tone: recovery
     label: One leader
     say: "Only one leader remains: <leaders>."
+    why: Clients again have only one server that accepts writes.
   - id: split-vote
     after: [raft.vote_counted, raft.vote_ignored, network.lost, network.dropped]
     follows: rivals
     while: messages = none and leaders = none and count(*.role = candidate) >= 2 and flaws = none
     tone: trouble
     label: Split vote
-    say: "Split vote: no candidate has a majority."
+    say: "No candidate has a majority, and no more votes are on their way. This is a **split vote**."
     why: Each server votes once per term, so the cluster must wait for another election.
   - id: rivals
     after: raft.vote_denied
@@ -512,8 +573,8 @@ situations:
     times: 1
     since: raft.election_started
     label: Rival candidates
-    say: "{candidate} and {voter} compete for votes in term {term}."
-    why: Each has voted for itself, so the other servers decide.
+    say: "{voter} refuses {candidate}, because both are candidates in term {term} and each has voted for itself."
+    why: A server has only one vote per term, so the other servers decide between them.
   - id: elections-fail
     after: raft.election_started
     while: leaders = none and event.term >= 4
@@ -521,8 +582,8 @@ situations:
     since: raft.leader_elected
     tone: trouble
     label: Elections keep failing
-    say: Elections keep starting, but no candidate has won.
-    why: A candidate needs enough votes before the next timeout.
+    say: Elections keep starting, because no candidate collects enough votes before the next timeout.
+    why: A candidate needs a majority that is running and reachable, and time for their votes to arrive.
   - id: tie-broken
     after: raft.leader_elected
     follows: [split-vote, elections-fail]
@@ -537,8 +598,8 @@ situations:
     while: leaders = none and {server}.role = down and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
     tone: trouble
     label: "{server} crashes"
-    say: "{server} crashes. The cluster has no leader."
-    why: No server accepts commands until a follower times out and wins an election.
+    say: "{server} crashes. The cluster has no leader, so it cannot accept writes."
+    why: Only a leader accepts writes. A follower must first time out and win an election.
   - id: caught-up
     after: raft.commit_learned
     while: same(*.commit) and same(*.terms) and {server}.commit = {index} and leaders != none and flaws = none
@@ -553,3 +614,119 @@ situations:
     label: Stable leader
     say: "{server} keeps its leadership by sending heartbeats."
     why: Each heartbeat message resets a follower's timer. If the heartbeats stop, a timer runs out and a new election begins.
+answers:
+  - after: raft.request_accepted
+    if: majority-leader != {server} and flaws = none
+    tone: trouble
+    say: "{server} appends {command} but cannot commit it, because too few servers can acknowledge its entries."
+    why: A write is committed only when a majority stores it. Until then, the client gets no confirmation.
+  # Writes that pile up before the first commit are told step by step instead.
+  - after: raft.request_accepted
+    if: flaws = none and (event.index = 1 or {server}.commit > 0)
+    wait-ms: 1000
+    until: "{server}.role = leader and {server}.term = {term} and {server}.commit >= {index}"
+    tone: recovery
+    say: "The write {command} is **committed**, because a majority of the servers now store it."
+    otherwise: "{server} has not committed {command}, because too few acknowledgments reached it while it was the leader."
+    why: Any later leader needs a vote from one of these servers, which will not vote for a candidate with an older log.
+  - after: raft.request_accepted
+    if: flaws != none
+    wait-ms: 1000
+    until: "{server}.role = leader and {server}.term = {term} and {server}.commit >= {index}"
+    say: "{server} marks the write {command} as committed."
+    otherwise: "{server} has not committed {command}, because it did not get the acknowledgments that it requires."
+    why: With a flaw switched on, a committed write may not be safe.
+  - after: raft.election_started
+    if: leaders != none and count(*.role = candidate) = 1 and flaws = none
+    wait-ms: 150
+    until: "{server}.role = leader and {server}.term = {term}"
+    say: "{server} wins term {term}, because a majority voted for it."
+    otherwise: "{server} has not won term {term}, because too few votes have reached it."
+    why: A higher term overrides the old one, so any server with an up-to-date log can replace a working leader.
+  - after: server.crashed
+    if: majority-leader != none and flaws = none
+    say: "{server} crashes, but the cluster keeps working, because <majority-leader> can still reach a majority."
+    why: Raft never waits for every server. A cluster of 2f + 1 servers tolerates f crashes.
+  - after: server.crashed
+    if: count(*.role = leader) = 1 and flaws = none
+    tone: trouble
+    say: "{server} crashes. The leader, <leaders>, cannot reach a majority, so it cannot commit new writes."
+    why: Raft stops rather than confirm a write that a later leader might not have.
+  # At least half of the servers are down.
+  - after: server.crashed
+    if: leaders = none and flaws = none and same(*.config) and count(*.learners != none) = 0 and ((count(*.role = down) >= 1 and count(*.role != down) <= 1) or (count(*.role = down) >= 2 and count(*.role != down) <= 2) or (count(*.role = down) >= 3 and count(*.role != down) <= 3) or (count(*.role = down) >= 4 and count(*.role != down) <= 4))
+    tone: trouble
+    say: "{server} crashes. Too few servers are left to form a majority, so no new election can succeed."
+    why: A majority is more than half of the whole cluster, including the servers that are down.
+  - after: server.restarted
+    if: majority-leader != none and flaws = none and count(*.role = down) = 0 and partition = none and cuts = none and {server}.config contains {server}
+    wait-ms: 1000
+    until: majority-leader != none and {server}.role = follower and same(*.term) and same(*.commit)
+    tone: recovery
+    say: "{server} rejoins as a follower in term <{server}.term>, and is not missing any committed write."
+    otherwise: "{server} is running again, but the servers do not all agree on the term and the committed writes yet."
+    why: A server always restarts as a follower. The leader's messages bring its term and log up to date.
+  - after: server.restarted
+    wait-ms: 1500
+    until: majority-leader != none
+    tone: recovery
+    say: "{server} is running again, and the leader, <majority-leader>, can reach a majority."
+    otherwise: "{server} is running again, but no leader can reach a majority yet."
+    why: The cluster can elect a leader and commit writes whenever a majority of its servers can communicate.
+  - after: network.healed
+    wait-ms: 1500
+    until: majority-leader != none and count(*.role = leader) = 1 and count(*.role = candidate) = 0 and (same(*.term) or count(*.role = down) > 0 or partition != none or cuts != none)
+    tone: recovery
+    say: "<majority-leader> is now the only leader, and it can reach a majority."
+    otherwise: The cluster has not yet settled on one leader that can reach a majority.
+    why: Every message carries its sender's term, so servers that can communicate find out which election is the latest.
+  - after: [network.partitioned, network.cut]
+    if: majority-leader != none and flaws = none
+    say: "The leader, <majority-leader>, can still reach a majority, so it can keep committing writes."
+    why: A leader needs acknowledgments from only a majority. Servers that it cannot reach fall behind.
+    at: partition/0
+  - after: [network.partitioned, network.cut]
+    if: count(*.role = leader) = 1 and flaws = none
+    tone: trouble
+    say: "The leader, <leaders>, is cut off from a majority, so it can no longer commit writes."
+    why: Messages cannot cross the cut, and a write is committed only when a majority stores it.
+    at: partition/0
+  - after: network.partitioned
+    if: flaws = none
+    say: The network splits. Only a side with a majority of the servers can elect a leader or commit writes.
+    why: At most one side can have a majority, so the two sides cannot both make decisions.
+  - after: network.dropped
+    if: "{from}.role = leader"
+    say: "{to} misses this message, but the leader's next heartbeat resends any entries that are not acknowledged."
+    why: A follower starts an election only if it hears nothing for a whole election timeout.
+    at: "{to}"
+  - after: network.dropped
+    if: "{to}.role = leader"
+    say: "The leader misses this message from {from}, but its next heartbeat asks for another response."
+    why: A leader keeps resending entries until they are acknowledged, so a lost response only causes a delay.
+    at: "{to}"
+  - after: network.dropped
+    say: "{to} never gets this message from {from}. If an election stalls as a result, a timeout starts another."
+    why: A candidate needs votes from only a majority, so it can often win despite a lost message.
+    at: "{to}"
+  - after: raft.change_asked
+    if: flaws = none and event.members != none and {server}.config != {members}
+    wait-ms: 1000
+    until: "{server}.config = {members}"
+    say: "The voting members are now <{server}.config>."
+    otherwise: The membership change has not taken effect yet.
+    why: A new configuration is a log entry. A server counts majorities by the latest one in its log, even before it is committed.
+  - after: dial.turned
+    if: majority-leader != none and same(*.term)
+    wait-ms: 1000
+    watch: "*.term"
+    say: ["With the new setting, {name}'s term rose from {before} to {after} in one second. Each new term is another election.", "The new setting has caused no election in one second: <leaders> is still the leader.", "No server has started a new term in the second since the change."]
+    why: A follower starts an election when no heartbeat reaches it within its election timeout.
+    at: "{item}"
+  - after: dial.turned
+    if: count(*.term > 1) > 0
+    wait-ms: 2000
+    until: majority-leader != none and count(*.role = candidate) = 0
+    say: "With the new setting, <majority-leader> is the leader, and no election is in progress."
+    otherwise: Two seconds after the change, the cluster has not settled on a leader.
+    why: A candidate wins when a majority's votes reach it before the next timeout.

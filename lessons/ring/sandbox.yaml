@@ -17,12 +17,12 @@ scenarios:
       given A at.0=44%
       given B at.0=70%
       given C at.0=19%
-      note "Keys and servers have positions on a ring, and each key belongs to the next server clockwise. Watch k2 as server D joins." auto
+      note "Adding a server should move as few keys as possible. On a **hash ring**, each key belongs to the next server clockwise." at "key/k2" why "Keys and servers are hashed to positions on the same ring, so every client can calculate a key's owner." auto
       lookup k2
       add D 94%,auto
       lookup k2
       expect moved = 3
-      note "D took 3 keys from C's arc. The other 9 keys did not have to move."  # TRY Remove a server, and see where its keys go.
+      note "D took 3 keys, including k2, from C's arc. The other 9 keys did not have to move." at "point/D/0" try "remove server A" "remove A" why "A new point changes the next server clockwise only for the keys on the arc that ends there."
   - name: Find a key
     id: find-a-key
     description: Each server has three points on the ring. A lookup walks clockwise until it has found three different servers.
@@ -36,10 +36,10 @@ scenarios:
       vnodes 3
       replicas 3
       keys 12
-      note "Each server has three points on the ring. A lookup walks clockwise until it has found three different servers." auto
+      note "To survive crashes, k6 needs **replicas** on three different servers. But each server has three points on this ring." at "key/k6" why "The next three points clockwise might belong to the same server, and one crash would then lose every replica." auto
       trace k6
       run 20 s
-      note "The first three distinct servers clockwise store k6."  # TRY Remove its owner, and look up k6 again.
+      note "The first three distinct servers clockwise from k6 store its replicas." at "key/k6" try "remove k6's owner" "remove D" "lookup k6" why "The lookup skips any point whose server already has a replica."
   - name: Add a server with mod N
     id: add-a-server-with-mod-n
     description: Going from three servers to four moves three quarters of the keys.
@@ -54,12 +54,12 @@ scenarios:
       scheme mod
       hash number
       keys 12
-      note "Going from three servers to four moves three quarters of the keys." auto
+      note "With **mod N**, a key's server is its hash modulo the number of servers. What happens when that number changes?" at "key/k5" why "Here a key's hash is its number. For k5, 5 mod 3 = 2, which is server c, counting from 0." auto
       lookup k5
       add d
       lookup k5
       expect moved = 9
-      note "Adding one server moved 9 of the 12 keys."  # TRY Add a fifth server, and count the keys that stay.
+      note "Adding one server moved 9 of the 12 keys. A fair share for d would have taken only 3." at "key/k5" try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes. For k5, 5 mod 3 = 2, but 5 mod 4 = 1."
   - name: Add a server to a ring
     id: add-a-server-to-a-ring
     description: When a server joins or leaves, only the keys on its arc move.
@@ -73,11 +73,11 @@ scenarios:
       servers a b c
       vnodes 1
       keys 100
-      note "When a server joins or leaves, only the keys on its arc move." auto
+      note "Servers come and go, and every key that moves must be copied. How many of these 100 keys does one change move?" at ring-track why "Each server owns the arc that ends at its point." auto
       add e
       add f
       remove e
-      note "Each change moved only the keys on one arc."  # TRY Switch the scheme to mod N, and add a server.
+      note "Server e left, and only its keys moved. Each change affected just one arc." at "point/f/0" try "add a server with mod N" "scheme mod" "add g" why "Every key outside that arc still has the same next server clockwise."
   - name: Load imbalance
     id: load-imbalance
     description: With one point per server, the shares differ widely. Virtual nodes even them out.
@@ -90,12 +90,12 @@ scenarios:
       servers a b c d
       vnodes 1
       keys 1000
-      note "With one point per server, the shares differ widely. Virtual nodes even them out." auto
+      note "With one random point per server, the arcs differ widely, so some servers own far more keys than others." at shares why "Hashing spreads the points at random, not at equal distances." auto
       add e
       vnodes 5
       vnodes 200
       expect spread < 1.3
-      note "With 200 virtual nodes each, the servers hold similar shares."  # TRY Remove a server, and see how its keys spread over the others.
+      note "With 200 **virtual nodes** each, the servers hold similar shares of the keys." at shares try "remove server a" "remove a" why "Each server owns many small arcs, so the long and short ones average out."
   - name: Bounded loads
     id: bounded-loads
     description: No server may hold more than 5 of the 20 keys. A key skips any server that is already full when the key is placed.
@@ -109,10 +109,10 @@ scenarios:
       vnodes 3
       scheme bounded
       keys 20
-      note "No server may hold more than 5 of the 20 keys. A key skips any server that is already full when the key is placed." auto
+      note "A long arc can overload its server. With **bounded loads**, no server may hold more than 5 of these 20 keys." at shares why "A key skips any server that is already full when the key is placed." auto
       trace k11
       run 20 s
-      note "Server a was already full, so k11 went to the next server, c."  # TRY Raise the load bound, and see which keys move back.
+      note "Server a was already full, so k11 went to the next server, c." at "key/k11" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
 members: servers
 
 actions:
@@ -224,6 +224,7 @@ rules:
     code: ring/hash_ring#build-ring
     when: dial.scheme = ring or dial.scheme = bounded
     reason: More points per server divide the ring more evenly.
+    lesson: ring/virtual-nodes
     lines:
       - text: "for each server and virtual node i:"
         flaws: [no-virtual-nodes]
@@ -235,6 +236,7 @@ rules:
   - title: Look up a key
     code: ring/hash_ring#find-owner
     reason: Every client calculates the same owner, so no directory of keys is needed.
+    lesson: ring/the-ring
     lines:
       - text: "if there are no servers: fail"
         events: [ring.no_owner]
@@ -267,6 +269,7 @@ rules:
   - title: Choose replicas
     code: ring/hash_ring#replicas
     reason: Replicas must be on different servers to survive a crash.
+    lesson: ring/replicas
     lines:
       - text: "continue clockwise"
         when: dial.scheme = ring or dial.scheme = bounded
@@ -282,6 +285,7 @@ rules:
   - title: A server joins
     code: ring/change#add-server
     reason: On a plain ring, a new server takes over only the arcs that end at its points.
+    lesson: ring/adding-removing
     lines:
       - text: "add it to the list of servers"
         events: [ring.server_added]
@@ -293,6 +297,7 @@ rules:
   - title: A server leaves
     code: ring/change#remove-server
     reason: On a plain ring, each of its arcs passes to the next server clockwise.
+    lesson: ring/adding-removing
     lines:
       - text: "remove it from the list of servers"
         events: [ring.server_removed]
@@ -304,6 +309,7 @@ rules:
   - title: A point moves
     code: ring/change#move-point
     reason: Only keys on the arcs that change can get a new owner.
+    lesson: ring/the-ring
     lines:
       - text: "change its position, sort the points"
         events: [ring.point_moved]
@@ -311,6 +317,7 @@ rules:
   - title: A weight changes
     code: ring/change#reweigh
     reason: In a scheme that uses weights, a heavier server owns more keys, on average.
+    lesson: ring/weights
     lines:
       - text: "points = weight * virtual nodes"
         events: [ring.weight_changed]
@@ -323,6 +330,7 @@ rules:
   - title: After any change
     code: ring/change#expected-moves
     reason: Adding an Nth server moves about 1/N of the keys on a ring, but most keys with mod N.
+    lesson: ring/mod-n
     lines:
       - text: "find each key's owner again"
         when: dial.scheme = ring or dial.scheme = bounded
@@ -339,26 +347,35 @@ rules:
 events:
   - event: ring.keys_moved
     label: No keys move
+    at: shares
     cases:
-      - {with: taken, label: ["{server} joins", Server joins], title: "{server} joins, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner."}
-      - {with: left, label: ["{server} leaves", Server leaves], title: "{server} leaves, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner."}
-      - {with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
-      - {with: keys, label: No servers, title: No servers are left to store the keys.}
+      - {with: taken, label: ["{server} joins", Server joins], title: "{server} joins, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner.", say: "Server {server} joins and takes {taken} {taken|key|keys}. In all, {moved} of {keys} {moved|changes|change} owner.", at: ["{server}", shares]}
+      - {with: left, label: ["{server} leaves", Server leaves], title: "{server} leaves, and {moved} of {keys} {keys|key|keys} {moved|changes|change} owner.", say: "Server {server} leaves and gives up {left} {left|key|keys}. In all, {moved} of {keys} {moved|changes|change} owner.", at: shares}
+      - {with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned], at: shares}
+      - {with: keys, label: No servers, title: No servers are left to store the keys., at: shares}
     causes:
       - {after: [ring.server_added, ring.server_removed, ring.weight_changed, ring.point_moved, dial.turned]}
   - event: ring.rebalanced
     label: New keys
+    at: shares
     cases:
-      - {with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned]}
+      - {with: moved, label: ["{moved} of {keys} reassigned", Keys reassigned], say: "With the new setting, {moved} of {keys} {keys|key|keys} {moved|changes|change} owner.", at: shares}
     causes:
       - {after: [ring.server_added, ring.server_removed, ring.weight_changed, ring.point_moved, dial.turned]}
-  - {event: ring.key_hashed, label: ["Lookup of {key}", Lookup], title: "{key} is {percent}% of the way around the ring."}
+  - event: ring.key_hashed
+    label: ["Lookup of {key}", Lookup]
+    title: "{key} is {percent}% of the way around the ring."
+    why: Every client uses the same hash function, so all of them find the same owner without a directory.
+    at: ["key/{key}", shares]
+    cases:
+      - {with: scores, label: ["Lookup of {key}", Lookup], at: ["key/{key}", shares]}
   - event: ring.owner_found
     label: ["{key} → {server}", Owner found]
     causes:
       - {after: [ring.searched, ring.key_hashed]}
   - event: ring.no_owner
     label: No owner
+    at: ["key/{key}", shares]
     causes:
       - {after: ring.server_removed}
   - {event: ring.read_past_the_end, label: Lookup crashes, title: "The lookup of {key} reads from an empty ring."}
@@ -371,21 +388,25 @@ events:
     label: ["{key} not found", Key not found]
     causes:
       - {after: ring.written}
+  - {event: ring.replica_found, tell: always, say: ["Servers {all} store replicas, because they are the next servers without one.", "Server {server} stores a replica, because it is the next server without one."], why: Replicas must be on different servers to survive a crash.}
+  - {event: dial.turned, at: shares}
 situations:
   - id: most-keys-move
     after: ring.keys_moved
     if: dial.scheme = mod and moved.fraction > 0.5 and servers != none and event.moved > 1
     tone: trouble
     label: Most keys move
-    say: "Most keys change owner: {moved} of {keys}."
-    why: When N changes, hash mod N gives most keys a different result.
+    say: Most keys change owner, because a new N gives most hashes a different remainder.
+    why: A key stays only if hash mod N picks the same server before and after the change.
+    at: shares
   - id: uneven
     after: [ring.keys_moved, ring.rebalanced]
     if: dial.scheme = ring and event.keys >= 200 and spread >= 1.5 and same(weight.*) and count(points.* > 10) = 0 and dial.hash = xxhash64
     tone: trouble
     label: Uneven ring
-    say: The fullest server owns <spread> times its fair share.
-    why: With few points per server, some arcs are much longer than others.
+    say: The fullest server owns <spread> times its fair share, because some arcs are much longer than others.
+    why: With few points per server, the long and short arcs do not average out.
+    at: shares
   - id: even
     after: [ring.keys_moved, ring.rebalanced]
     follows: uneven
@@ -394,6 +415,7 @@ situations:
     label: Even shares
     say: The servers now own similar shares of the keys.
     why: None is more than 30% above the average.
+    at: shares
   - id: arc-taken
     after: ring.keys_moved
     if: dial.scheme = ring and flaws = none and event.taken > 1 and moved = {taken} and points.{server} = 1 and count(points.* > 0) > 1
@@ -401,5 +423,42 @@ situations:
     label:
       - "{server} joins"
       - Server joins
-    say: Only the {taken} keys on {server}'s arc move.
+    say: Server {server} joins, and only the {taken} keys on its arc move.
     why: "{server} is now their next server clockwise. Every other key keeps its owner."
+    at: ["point/{server}/0", "{server}"]
+  - id: next-clockwise
+    after: ring.owner_found
+    if: dial.scheme = ring and flaws = none
+    label: ["{key} → {server}", Owner found]
+    say: Key {key} belongs to {server}, because that is the first server clockwise from it.
+    why: Every client knows the servers' positions, so all of them calculate the same owner.
+    at: ["key/{key}", "{server}"]
+  - id: remainder
+    after: ring.owner_found
+    if: dial.scheme = mod and flaws = none
+    label: ["{key} → {server}", Owner found]
+    say: Key {key} belongs to {server}, because its hash mod N is that server's number.
+    why: N is the number of servers, and they are numbered from 0.
+    at: ["key/{key}", "{server}"]
+answers:
+  - after: ring.keys_moved
+    if: dial.scheme = ring and flaws = none and event.left > 1 and moved = {left}
+    say: Server {server} leaves, and only its own {left} keys move, each to the next server clockwise.
+    why: Every other key still has the same next server clockwise.
+    at: shares
+  - after: ring.keys_moved
+    if: dial.scheme = mod and moved.fraction > 0.5 and servers != none and event.moved > 1
+    tone: trouble
+    say: "The number of servers changes, so most remainders do too: {moved} of {keys} keys move."
+    why: A key stays only if hash mod N picks the same server before and after the change.
+    at: shares
+  - after: dial.turned
+    if: event.dial = replicas and flaws = none
+    say: Each key is now stored on up to {value} {value|server|servers}. No key changes owner.
+    why: The owner stores the first replica, and each further replica goes to a different server.
+    at: shares
+  - after: ring.owner_found
+    if: dial.replicas > 1 and flaws = none
+    say: Key {key} belongs to {server}, and is stored on <owners.{key}>.
+    why: The owner stores the first replica. When a server leaves, the next one in the key's order takes its place.
+    at: ["key/{key}", "{server}"]
