@@ -547,7 +547,7 @@ situations:
     while: panic = on
     tone: trouble
     label: Panic mode
-    say: Too few servers are healthy, so the load balancer enters **panic mode** and uses the unhealthy ones too.
+    say: Too few servers are healthy, so the load balancer enters panic mode and uses the unhealthy ones too.
     why: Sending all of the traffic to the few healthy servers could overload them as well.
     at: balancer
   - id: dropping

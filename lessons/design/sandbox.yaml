@@ -527,7 +527,7 @@ situations:
     since: [server.restarted, server.slowed, design.flushed, design.burst]
     tone: trouble
     label: Metastable
-    say: "The trigger is gone, but responses come too late to refill the cache. This is a **metastable failure**."
+    say: "The trigger is gone, but responses come too late to refill the cache. This is a metastable failure."
     why: Misses time out in the long queue at {to}, so they store nothing, and the same keys miss again.
     at: "part/{to}"
   - id: metastable
@@ -540,7 +540,7 @@ situations:
     since: [server.restarted, server.slowed, design.flushed, design.burst]
     tone: trouble
     label: Metastable
-    say: "The trigger is gone, but the system stays overloaded. This is a **metastable failure**."
+    say: "The trigger is gone, but the system stays overloaded. This is a metastable failure."
     why: The system handled this traffic before. Now the queue at {part} keeps growing instead of draining.
   - id: outage
     after: design.failed
@@ -559,7 +559,7 @@ situations:
     while: retry-rate.{from}.{to} > 0 and timeout-rate.{from}.{to} > 0 and abandoned >= 5 and state.{from}.{to} != open
     tone: trouble
     label: Retry storm
-    say: Calls to {to} time out, and their retries add even more work. This is a **retry storm**.
+    say: Calls to {to} time out, and their retries add even more work. This is a retry storm.
     why: A timeout does not remove a request from the queue, and each retry adds another.
     at: "part/{to}"
   - id: draining
@@ -666,7 +666,7 @@ situations:
     while: demand-ratio.{part} > 1 and (bottleneck = {part} or bottleneck = none)
     tone: trouble
     label: Bottleneck
-    say: The <kind.{part}> cannot meet the demand, so it is the **bottleneck**.
+    say: The <kind.{part}> cannot meet the demand, so it is the bottleneck.
     why: "{part} can handle <capacity.{part}> requests per second, but the demand is <demand.{part}>."
   - id: bottleneck
     after: design.queued
@@ -675,7 +675,7 @@ situations:
     while: queue.{part} >= 2 and blocked-share.{part} < 0.5
     tone: trouble
     label: Bottleneck
-    say: Requests queue at {part}, because its workers are busy. It is the **bottleneck**.
+    say: Requests queue at {part}, because its workers are busy. It is the bottleneck.
     why: A queue drains only while the servers finish requests faster than new ones arrive.
   - id: blocked
     after: design.queued

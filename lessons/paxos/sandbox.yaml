@@ -426,7 +426,7 @@ situations:
     since: [server.crashed, network.partitioned]
     tone: trouble
     label: Livelock
-    say: "The proposers keep interrupting each other with higher ballots, so nothing is chosen. This is **livelock**."
+    say: "The proposers keep interrupting each other with higher ballots, so nothing is chosen. This is livelock."
     why: Each new promise makes an acceptor reject the previous ballot's Accept request. Random backoff lets one proposer finish.
   - id: livelock-ends
     after: paxos.chosen

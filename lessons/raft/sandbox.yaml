@@ -565,7 +565,7 @@ situations:
     while: messages = none and leaders = none and count(*.role = candidate) >= 2 and flaws = none
     tone: trouble
     label: Split vote
-    say: "No candidate has a majority, and no more votes are on their way. This is a **split vote**."
+    say: "No candidate has a majority, and no more votes are on their way. This is a split vote."
     why: Each server votes once per term, so the cluster must wait for another election.
   - id: rivals
     after: raft.vote_denied
