@@ -237,7 +237,9 @@ std::list<Sandbox>& sandboxVersions(const std::string& topic) {
 }
 
 Sandbox readSandboxFile(std::string_view text, Faults& faults) {
-    const auto node = text.empty() ? std::nullopt : readYaml(text, {}, faults);
+    constexpr std::size_t maxKilobytes = 2048;
+    if (text.empty()) return {};
+    const auto node = readYaml(text, {}, faults, maxKilobytes);
     if (!node) return {};
     Fields file(*node, "a sandbox file", faults);
     Sandbox sandbox{

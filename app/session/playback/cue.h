@@ -46,6 +46,9 @@ struct Cue {
     std::string plainSentence() const;
 };
 
+// Without the marks around new terms.
+std::string withoutEmphasis(std::string plain);
+
 struct PlacedNote {
     int branch = 0;
     Step step = 0;

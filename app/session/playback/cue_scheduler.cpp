@@ -189,6 +189,8 @@ bool CueScheduler::addAction(const SituationPointer& begun) {
     const Event* main = mainEvent(events_);
     if (!main) return false;
     for (const lesson::Sandbox::Answer& spec : content_.answers) {
+        // A scenario shows the effect of its own actions as it unfolds.
+        if (spec.wait > Duration() && nextNote_ < notesAhead_.size()) continue;
         for (const Event& event : events_) {
             const auto isThisEvent = [&](const auto& id) { return id.name == event.kind->id; };
             const Situation answer{&spec, &timeline_.topic().info(), event, step_};

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/playback/cue_words.h"
 
+#include <span>
+
 #include "base/message.h"
 #include "drawing/item_id.h"
 #include "lesson/stopwatch.h"
@@ -29,6 +31,8 @@ std::vector<std::string> subjectsOf(const Event& event, const std::vector<lesson
                                     EventFields fields, const Setup& setup) {
     for (auto& field : fieldsOf(event, setup))
         fields.push_back(std::move(field));
+    for (const FieldName& name : std::span(event.kind->fields).first(event.kind->fieldCount))
+        fields.emplace_back(name.name, toText(event.field(name.name), setup));
     std::vector<std::string> items;
     for (const lesson::Reference& pattern : own)
         items.push_back(fillFirstTemplate({pattern}, fields, std::string::npos));

@@ -14,6 +14,7 @@
 #include "kernel/network_play.h"
 #include "kernel/step_trace.h"
 #include "kernel/step_words.h"
+#include "session/playback/cue.h"
 #include "session/playback/event_entries.h"
 #include "session/sandbox/sandbox_settings.h"
 
@@ -258,6 +259,8 @@ EventFields labeledFields(const Event& event, const Events& step, const Setup& s
             subjects.push_back(fieldLabel(subject->value, setup));
     }
     if (subjects.size() < 2) return fields;
+    std::ranges::sort(subjects, {},
+                      [](const std::string& one) { return std::pair(one.size(), one); });
     fields.emplace_back("all", text::list(subjects));
     fields.emplace_back("several", std::to_string(subjects.size()));
     return fields;
@@ -285,7 +288,7 @@ std::string sentenceForSeveral(const Moment& moment) {
     if (!findEventField(fields, "several")) return {};
     const auto& own = wordingOf(*event, lesson::builtInSandbox(setup.scenario.topic)).sentences;
     const std::string forAll = fillWording(own, *event, *moment.events, setup);
-    return forAll == fillWording(own, *event, {}, setup) ? std::string() : forAll;
+    return forAll == fillWording(own, *event, {}, setup) ? std::string() : withoutEmphasis(forAll);
 }
 
 std::string fillFirstTemplate(const std::vector<lesson::Reference>& templates,

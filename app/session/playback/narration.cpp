@@ -5,6 +5,7 @@
 
 #include "base/message.h"
 #include "base/text.h"
+#include "session/playback/cue.h"
 #include "session/playback/event_entries.h"
 #include "session/playback/milestone_text.h"
 
@@ -39,7 +40,7 @@ Narration narrate(const Moment& moment, Citations citations) {
     const Telling both = describeForLearner(*event, setup, citations, moment.before);
     const auto& own = wordingOf(*event, lesson::builtInSandbox(setup.scenario.topic)).sentences;
     const std::string reworded = fillWording(own, *event, *moment.events, setup);
-    return {reworded.empty() ? both.what : reworded, both.why, event};
+    return {reworded.empty() ? both.what : withoutEmphasis(reworded), both.why, event};
 }
 
 Narration narrate(const Timeline& timeline, Citations citations) {

@@ -144,8 +144,12 @@ void Playback::answerAction() {
     auto answer = std::find_if(
         own == cues.end() ? cues.begin() : own, cues.end(),
         [](const Cue& one) { return one.source != Cue::Source::action || one.answersAction; });
-    const bool isKnown = answer != cues.end() && answer->source != Cue::Source::note &&
-                         (answer->source == Cue::Source::answer || answer->step <= step + maxSteps);
+    // The next vote or pick would have happened anyway.
+    const bool isKnown =
+        answer != cues.end() && answer->source != Cue::Source::note &&
+        (answer->source == Cue::Source::answer || answer->eventStep == step ||
+         (answer->step <= step + maxSteps &&
+          (answer->source != Cue::Source::event || isDecisionEvent(*answer->event))));
     if (!isKnown) answer = own;
     mode_ = std::max(mode_, Mode::advancing);
     startLeg(answer == cues.end() ? cueOfStep(timeline(), run_.cues().content()) : *answer);

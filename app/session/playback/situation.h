@@ -8,6 +8,7 @@
 #include <string>
 
 #include "drawing/ink.h"
+#include "session/playback/cue.h"
 #include "session/playback/event_entries.h"
 #include "session/playback/milestone_text.h"
 
@@ -39,7 +40,9 @@ struct Situation {
     // The first template that can be filled. Templates can show the world's facts:
     // "<queue.{server}>", or "<share.a%>" in percent.
     std::string fill(const std::vector<lesson::Reference>& templates, const AnyWorld& world) const;
-    std::string headline(const AnyWorld& world) const { return fill(spec->headlines, world); }
+    std::string headline(const AnyWorld& world) const {
+        return withoutEmphasis(fill(spec->headlines, world));
+    }
     bool showsFacts() const;
     drawing::Ink ink() const;
 };
