@@ -164,7 +164,7 @@ PageView PageController::view() const {
     view.taskId = taskId_;
     view.screenId = screenId_;
     if (!screens_) return view;
-    view.text = screens_->text();
+    if (!holdsTextBack()) view.text = screens_->text();
     if (isWatching() && !owner_->headingWhileWatching().empty()) {
         view.heading = owner_->headingWhileWatching();
         view.text.clear();
@@ -182,10 +182,10 @@ PageView PageController::view() const {
 }
 
 Footer PageController::footer() const {
-    const bool isEnd = (!screens_ || screens_->isAtEnd()) && owner_->isLastPage();
+    const bool leavesPage = screens_ && screens_->isAtEnd() && !holdsTextBack();
+    const bool isEnd = (!screens_ || leavesPage) && owner_->isLastPage();
     Footer footer{isEnd && !isOnlySection_ ? "Finish" : "Continue"};
-    if (screens_ && screens_->isAtEnd() && !owner_->nextLabel().empty())
-        footer.primary = owner_->nextLabel();
+    if (leavesPage && !owner_->nextLabel().empty()) footer.primary = owner_->nextLabel();
     if (task_) addTaskButtons(footer, *screens_, *task_, showsSheet());
     if (defersFeedback() && screen() == Screen::question) useExamButtons(footer);
     footer.canGoBack = owner_->hasPreviousPage() ||
@@ -238,6 +238,7 @@ std::optional<ComparisonRun> PageController::pressSecondary() {
 
 void PageController::advance() {
     if (screen() == Screen::question && !defersFeedback()) return;
+    if (holdsTextBack()) return skipAnimation();
     finishTool();
     if (!screens_ || screens_->isAtEnd() || screen() == Screen::question) return owner_->nextPage();
     if (screens_->isLastOfSection()) return drive([this] { screens_->advance(); });

@@ -194,6 +194,8 @@ private:
     const lesson::Recording* watched() const;
     bool hasReached(const lesson::RunPosition& end) const;
     bool hasWatchedAll() const;
+    // The section's text waits for its animation, which it may describe.
+    bool holdsTextBack() const;
     void finishWatching();
     void noticeMove();
 

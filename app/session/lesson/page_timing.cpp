@@ -21,6 +21,11 @@ bool PageController::hasWatchedAll() const {
     return !animates_() || !simulation_.playback.isAnimating();
 }
 
+bool PageController::holdsTextBack() const {
+    return isHere() && screens_->watching() && !screens_->watching()->isEmpty() &&
+           screen() != Screen::outcome && animates_();
+}
+
 std::optional<double> PageController::secondsUntilTick() const {
     if (hasWatchedAll() || (toolEnd_ && hasReached(*toolEnd_))) return 0;
     return ignoresContinue() ? std::optional(guardSeconds_) : std::nullopt;

@@ -155,12 +155,14 @@ std::string describeInput(const lesson::Ask& ask, const TaskState& task) {
     if (ask.kind == lesson::AskKind::number && !task.answer().typed.empty() && !task.hasAnswer())
         return "Enter a number in digits.";
     if (!task.work()) return instructionFor(ask.kind);
-    if (task.isNodeDecision() || task.lastCheck()) return {};
+    if (task.isNodeDecision()) return "Decide from what this node knows.";
+    if (task.lastCheck()) return {};
     const exercises::Work& work = *task.work();
     const auto [filled, empty] = task.countBlanks();
     if (filled == 0 && !task.hasAnswer()) return instructionFor(ask.kind);
     return text::message(
-        work.sheet->isMarking ? "{filled} of {all} selected." : "{filled} of {all} filled in.",
+        work.sheet->isMarking ? "{filled} of {all} selected. To clear a mark, select it again."
+                              : "{filled} of {all} filled in. To change one, select it again.",
         {{"filled", filled}, {"all", filled + empty}});
 }
 
