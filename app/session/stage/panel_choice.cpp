@@ -16,7 +16,8 @@ std::vector<PanelChoice::Entry> PanelChoice::list(const figures::Diagram& diagra
         // A still rendering is not another panel, so it is listed only if a lesson asks for it.
         if (!fits && choice == chosen_.end() && panel.name.ends_with(figures::stillSuffix))
             continue;
-        entries.push_back({panel.name, choice != chosen_.end() ? choice->second : fits, fits});
+        entries.push_back({panel.name, choice != chosen_.end() ? choice->second : fits, fits,
+                           panel.kind == figures::PanelKind::extra});
     }
     // The only chosen panel may not exist at this step.
     const auto isShown = [](const Entry& entry) { return entry.isShown; };

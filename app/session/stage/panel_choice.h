@@ -16,6 +16,7 @@ public:
         std::string name;
         bool isShown = false;
         bool isDefault = false;  // shown without any choice
+        bool isExtra = false;    // shown only on request, however much room there is
     };
 
     void set(const std::string& panel, bool shown) { chosen_[panel] = shown; }

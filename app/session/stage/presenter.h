@@ -57,6 +57,8 @@ public:
     // "Why?" adds the reason and the rule to the callout, until the next cue.
     bool isWhyOpen() const;
     void toggleWhy();
+    // Its answer, for a screen reader. Empty unless it is open.
+    std::string reason() const;
 
     // --- Panels. Optional ones that would make the text too small are left out, unless the user
     // chooses them. The sandbox, a lesson's page and Set up each have their own choice.
@@ -98,7 +100,7 @@ private:
     std::string panelWithEmphasis(figures::View view) const;
     std::optional<Cue> noteInForce() const;
     figures::CueCard card(const Cue& shown, figures::Controls* controls);
-    void addWhy(figures::CueCard& card, const Cue& shown, figures::Controls& controls);
+    void addWhy(figures::CueCard& card, figures::Controls& controls);
     void addCard(drawing::Figure& figure, figures::Controls* controls);
 
     Simulation& simulation_;

@@ -65,12 +65,19 @@ void Presenter::toggleWhy() {
     changed.notify();
 }
 
-void Presenter::addWhy(figures::CueCard& card, const Cue& shown, figures::Controls& controls) {
+std::string Presenter::reason() const {
+    if (!isWhyOpen()) return {};
+    if (!cue()->reason.empty()) return cue()->reason;
+    const RuleView rule = currentRule(simulation_);
+    return std::ranges::any_of(rule.lines, &RuleView::Line::isHighlighted) ? rule.reason : "";
+}
+
+void Presenter::addWhy(figures::CueCard& card, figures::Controls& controls) {
     const Timeline& timeline = simulation_.run.timeline();
     const RuleView rule = currentRule(simulation_);
     const auto line = std::ranges::find(rule.lines, true, &RuleView::Line::isHighlighted);
     const bool hasRule = line != rule.lines.end();
-    card.reason = shown.reason.empty() && hasRule ? rule.reason : shown.reason;
+    card.reason = reason();
     if (simulation_.playback.hasCauses()) {
         addLink(card, controls, {"causes", "Replay how we got here"},
                 [this] { simulation_.playback.replayCauses(); });
@@ -92,7 +99,7 @@ void Presenter::addWhy(figures::CueCard& card, const Cue& shown, figures::Contro
 figures::CueCard Presenter::card(const Cue& shown, figures::Controls* controls) {
     figures::CueCard card = cardOf(shown, simulation_.run.timeline().setup());
     figures::Controls unused;
-    if (isWhyOpen()) addWhy(card, shown, controls ? *controls : unused);
+    if (isWhyOpen()) addWhy(card, controls ? *controls : unused);
     if (!controls) {
         card.links.clear();
         return card;
