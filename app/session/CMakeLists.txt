@@ -51,7 +51,7 @@ add_library(lockstep_session STATIC
     run/run_editor.cpp
     run/starting_state.cpp
     run/timed_replay.cpp
-    sandbox/compact_settings.cpp
+    sandbox/chart_history.cpp sandbox/compact_settings.cpp
     sandbox/owner_menus.cpp
     sandbox/current_rule.cpp
     sandbox/first_run.cpp
