@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "kernel/step_trace.h"
 #include "session/playback/timeline_layout.h"
 #include "session/run/simulation.h"
 

@@ -160,10 +160,10 @@ std::string describeInput(const lesson::Ask& ask, const TaskState& task) {
     const exercises::Work& work = *task.work();
     const auto [filled, empty] = task.countBlanks();
     if (filled == 0 && !task.hasAnswer()) return instructionFor(ask.kind);
-    return text::message(
-        work.sheet->isMarking ? "{filled} of {all} selected. To clear a mark, select it again."
-                              : "{filled} of {all} filled in. To change one, select it again.",
-        {{"filled", filled}, {"all", filled + empty}});
+    return text::message(work.sheet->isMarking
+                             ? "{filled} of {all} selected. To clear a mark, select it again."
+                             : "{filled} of {all} filled in. To change one, select it again.",
+                         {{"filled", filled}, {"all", filled + empty}});
 }
 
 AnswerText describeCheck(const exercises::Sheet& sheet, const exercises::Check& check) {
