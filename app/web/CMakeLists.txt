@@ -26,10 +26,10 @@ add_library(lockstep_web STATIC EXCLUDE_FROM_ALL
     engine/set_up.cpp
     engine/settings.cpp
     engine/stage.cpp
+    engine/start_screen.cpp
     engine/study_screen.cpp
     engine/task_cards.cpp
-    engine/timeline_track.cpp
-    engine/tour_screen.cpp)
+    engine/timeline_track.cpp)
 target_link_libraries(lockstep_web PUBLIC
     lockstep_grading lockstep_practice lockstep_slides lockstep_suspend_data lockstep_svg
     nlohmann_json::nlohmann_json

@@ -52,16 +52,16 @@ msg::CommandInfo commandMessage(CommandSpec spec, const session::CommandSection&
         if (std::count(std::begin(browserKeys), std::end(browserKeys), key) == 0)
             keys.push_back({key, session::keyLabel(key)});
     }
-    return {
-        .id = spec.id,
-        .label = spec.label,
-        .button = spec.buttonLabel(),
-        .menu = section.menu,
-        .submenu = section.submenu ? section.submenu : "",
-        .synonyms = spec.synonyms,
-        .keys = std::move(keys),
-        .startsGroup = spec.has(CommandSpec::startsGroup),
-        .worksInSetUp = !spec.has(CommandSpec::needsRun) || spec.has(CommandSpec::worksInSetUp)};
+    return {.id = spec.id,
+            .label = spec.label,
+            .button = spec.buttonLabel(),
+            .menu = section.menu,
+            .submenu = section.submenu ? section.submenu : "",
+            .synonyms = spec.synonyms,
+            .keys = std::move(keys),
+            .startsGroup = spec.has(CommandSpec::startsGroup),
+            .worksInSetUp = !spec.has(CommandSpec::needsRun) || spec.has(CommandSpec::worksInSetUp),
+            .hasAction = spec.action != nullptr};
 }
 
 msg::CommandTable commandTableMessage() {

@@ -39,9 +39,10 @@ void ComparisonScreen::compare() {
     if (difference_.empty()) {
         left_.highlight({});
         right_.highlight({});
-        const drawing::Size size = figures::lessonDiagramPixels;
+        const session::Viewport size = left_.viewport(figures::lessonDiagramPixels);
         difference_ = session::ComparisonRun::describeAgreement(
-            left_.buildFigure(size).marks != right_.buildFigure(size).marks, isAtEnd());
+            left_.presenter.passiveFrame(size).marks != right_.presenter.passiveFrame(size).marks,
+            isAtEnd());
     }
     // The old sentence is about to become false, and the new one is not yet true.
     if (!isCompared_ && difference_ != previous) return difference_.clear();

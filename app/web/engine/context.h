@@ -59,6 +59,7 @@ struct Context {
     // These go into the next reply.
     std::string notice;
     std::optional<std::string> course;
+    std::optional<std::string> requestedLesson;
     bool hasSaved = false;
     bool hasSavedDraft = false;
 
@@ -80,9 +81,10 @@ public:
     virtual msg::ViewUpdate view() = 0;
     virtual std::vector<Stage*> stages() = 0;
     virtual std::optional<double> timelineHandle() const { return std::nullopt; }
-    virtual bool isAnimating() const = 0;
+    // These are for whatever moves besides the stages' playback, which the engine ticks first.
+    virtual bool isAnimating() const { return false; }
     // Moves on by this much real time. Returns true if the view has changed.
-    virtual bool tick(double seconds) = 0;
+    virtual bool tick(double) { return false; }
 
     Commands commands;
     Queries queries;

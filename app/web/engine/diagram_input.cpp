@@ -37,7 +37,8 @@ void addPointerRequests(DiagramRequests& requests) {
         session::DiagramController::Hover hover;
         if (request.at) hover = hoverAt(stage, *request.at);
         stage.hover(hover.item, hover.cursor != figures::Cursor::arrow);
-        return msg::Hover{.cursor = cssCursor(hover.cursor), .hint = hover.hint};
+        return msg::Hover{
+            .item = hover.item, .cursor = cssCursor(hover.cursor), .hint = hover.hint};
     });
     requests.queries.on<request::Press>([](Stage& stage, const auto& request) {
         // A moving message is picked where it was when the pointer came down.

@@ -16,8 +16,8 @@
 #include "web/engine/sandbox_screen.h"
 #include "web/engine/scripts.h"
 #include "web/engine/set_up.h"
+#include "web/engine/start_screen.h"
 #include "web/engine/study_screen.h"
-#include "web/engine/tour_screen.h"
 
 namespace lockstep::web {
 
@@ -95,15 +95,15 @@ void Engine::addSetupQueries() {
     });
     queries_.on<request::Panel>([this](const auto& request) {
         for (Stage* stage : screen_ ? screen_->stages() : std::vector<Stage*>())
-            stage->preferPanel(request.name);
+            stage->presenter.preferPanel(request.name);
     });
 }
 
 void Engine::addOpenCommands() {
     commands_.on<request::Close>([] {});
-    commands_.on<request::OpenTour>([this] {
-        auto tour = std::make_unique<TourScreen>(context_);
-        if (tour->start(!context_.reducesMotion)) screen_ = std::move(tour);
+    commands_.on<request::OpenStart>([this] {
+        auto start = std::make_unique<StartScreen>(context_);
+        if (start->start()) screen_ = std::move(start);
     });
     commands_.on<request::OpenLesson>(
         [this](const auto& request) { error_ = openLesson(request); });
@@ -178,13 +178,10 @@ bool Engine::dispatch(const Json& request, msg::Reply& reply) {
     if (name == requestName<request::Tick>()) {
         if (!screen_) return false;
         const double seconds = decode<request::Tick>(request).seconds;
-        bool hasSettled = false;
-        for (Stage* stage : screen_->stages()) {
-            if (stage->playback.isPlaying() || !stage->playback.isAnimating()) continue;
-            stage->playback.tick(seconds);
-            hasSettled = hasSettled || !stage->playback.isAnimating();
-        }
-        return screen_->tick(seconds) || hasSettled;
+        bool hasNewView = false;
+        for (Stage* stage : screen_->stages())
+            hasNewView |= stage->tick(seconds);
+        return screen_->tick(seconds) || hasNewView;
     }
     if (commands_.contains(name)) {
         screen_.reset();
@@ -221,6 +218,7 @@ void Engine::addDiagrams(msg::Reply& reply) {
         diagram.slot = stage->slot();
         diagram.time = stage->run.shownTime().count();
         diagram.figure = stage->takeFigure();
+        diagram.panels = stage->takePanels();
         diagram.rings = stage->takeRings();
         const session::OpenForm* form = stage->diagram.form();
         if (form && reply.view) reply.form = formMessage(*form);
@@ -242,6 +240,7 @@ std::string Engine::call(const char* request, const Reporter& reporter) {
     }
     reply.notice = std::exchange(context_.notice, {});
     reply.course = std::exchange(context_.course, {});
+    reply.lesson = std::exchange(context_.requestedLesson, {});
     for (const std::string& report : files.takeReports())
         reply.savedFileReports.push_back(report + " The file is in this browser's local storage.");
     const bool hasSavedDraft = std::exchange(context_.hasSavedDraft, false);

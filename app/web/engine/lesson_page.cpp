@@ -110,14 +110,11 @@ std::vector<Stage*> LessonPage::stages() {
 }
 
 bool LessonPage::isAnimating() const {
-    if (comparison_) return comparison_->isPlaying();
-    return stage_.playback.isPlaying() || page_.secondsUntilTick().has_value();
+    return comparison_ ? comparison_->isPlaying() : page_.secondsUntilTick().has_value();
 }
 
 bool LessonPage::tick(double seconds) {
-    if (comparison_) return comparison_->tick(seconds);
-    const bool hasMoved = stage_.tick(seconds);
-    return page_.tick(seconds) || hasMoved;
+    return comparison_ ? comparison_->tick(seconds) : page_.tick(seconds);
 }
 
 bool LessonPage::takeClick(const std::string& markId) {
@@ -159,13 +156,14 @@ msg::Page LessonPage::pageView() {
     view.share = static_cast<double>(screens->section() + 1) /
                  static_cast<double>(session::sectionsOf(written).size());
     if (const lesson::View diagram = stage_.flow.view();
-        diagram.findings && !diagram.isAsking && !diagram.hidesResults)
+        diagram.findings && !diagram.isAsking && !diagram.hidesResults) {
         view.chartSource = diagram.findings->source;
+        view.chartResult =
+            diagram.findings->verdict.headline + ". " + diagram.findings->verdict.detail;
+    }
     if (comparison_) view.comparison = comparison_->view();
-    if (page_.screen() == PageScreen::text) {
-        // The question that the narration waits for is still to come.
-        if (stage_.flow.isAsking() && view.stage) view.stage->what = view.stage->why = "";
-    } else if (page_.screen() == PageScreen::goal) {
+    if (page_.screen() == PageScreen::text) return view;
+    if (page_.screen() == PageScreen::goal) {
         view.goal = goalCard(*screens, page_.task());
     } else if (shown.card == session::PageView::Card::feedback) {
         view.feedback = feedbackCard(*screens, page_.task());

@@ -13,9 +13,9 @@ namespace {
 
 constexpr std::size_t chartColumns = 100;
 
-msg::Chart chartMessage(const figures::Chart& chart) {
+std::vector<msg::ChartLine> linesMessage(const std::vector<figures::ChartLine>& all) {
     std::vector<msg::ChartLine> lines;
-    for (const figures::ChartLine& line : chart.lines) {
+    for (const figures::ChartLine& line : all) {
         std::vector<std::pair<double, double>> points;
         for (const figures::ChartPoint& point : line.points)
             points.push_back({point.time, point.value});
@@ -28,6 +28,11 @@ msg::Chart chartMessage(const figures::Chart& chart) {
              .isDots = line.dots,
              .points = std::move(points)});
     }
+    return lines;
+}
+
+msg::Chart chartMessage(figures::Chart chart, const session::ChartHistory& history) {
+    const std::vector<figures::ChartLine> earlier = history.earlierLines(chart);
     std::vector<msg::ChartBand> bands;
     for (const figures::ChartBand& band : chart.bands) {
         bands.push_back({.name = band.name,
@@ -45,7 +50,8 @@ msg::Chart chartMessage(const figures::Chart& chart) {
             .present = chart.present,
             .least = chart.least,
             .most = chart.most,
-            .lines = std::move(lines),
+            .lines = linesMessage(chart.lines),
+            .earlier = linesMessage(earlier),
             .bands = std::move(bands)};
 }
 
@@ -126,11 +132,11 @@ std::vector<msg::Invariant> invariantsPanel(const Stage& stage) {
     return invariants;
 }
 
-std::vector<msg::Chart> chartsPanel(const Stage& stage) {
+std::vector<msg::Chart> chartsPanel(const Stage& stage, const session::ChartHistory& history) {
     std::vector<msg::Chart> charts;
     for (const figures::ChartSpec& spec : stage.sandbox.charts(&stage.topicFigures())) {
-        const figures::Chart chart = figures::chartOf(stage.timeline(), spec, chartColumns);
-        if (!chart.lines.empty()) charts.push_back(chartMessage(chart));
+        figures::Chart chart = figures::chartOf(stage.timeline(), spec, chartColumns);
+        if (!chart.lines.empty()) charts.push_back(chartMessage(std::move(chart), history));
     }
     return charts;
 }

@@ -43,7 +43,7 @@ SandboxScreen::SandboxScreen(Context& context)
       runId_(newRunId()) {
     stage_.addCommands(commands);
     addSettingCommands(*this, context, stage_);
-    addPlaybackCommands();
+    stage_.listPanels(false);
     addRunCommands();
     stage_.run.replaced.subscribe([this] { noteReplacedRun(); });
     stage_.flow.runLeft.subscribe([this](const session::LeftRun& left) {
@@ -60,6 +60,10 @@ SandboxScreen::SandboxScreen(Context& context)
         ++edits_;
     });
     stage_.run.invariantsChanged.subscribe([this] { ++edits_; });
+    commands.on<request::Inspect>([this](const auto& request) {
+        isInspecting_ = request.isOpen;
+        stage_.listPanels(request.isOpen);
+    });
     commands.on<request::Tab>([this](const auto& request) { tab_ = request.name; });
     commands.on<request::Action>([this](const auto& request) {
         const session::SandboxView shown = stage_.sandbox.view();
@@ -95,20 +99,14 @@ void SandboxScreen::noteReplacedRun() {
         tab_ = msg::Tab::invariants;
 }
 
-void SandboxScreen::addPlaybackCommands() {
-    commands.on<request::NextMilestone>(
-        [this] { stage_.playback.skipToMilestone(!context_.reducesMotion); });
-    commands.on<request::PreviousMilestone>([this] { stage_.run.previousMilestone(); });
-    commands.on<request::ChooseSpeed>([this](const auto& request) {
-        stage_.playback.setSpeed(stage_.playback.speedChoices().at(request.index));
-    });
-}
-
 void SandboxScreen::addRunCommands() {
+    commands.on<request::ChooseSpeed>([this](const auto& request) {
+        stage_.playback.speed.set(stage_.playback.speed.choices().at(request.index));
+    });
     commands.on<request::RestartScenario>([this] {
         const auto scenario = stage_.sandbox.scenario();
         if (!scenario) return stage_.run.goToStart();
-        context_.tell(stage_.sandbox.openScenario(*scenario, !context_.reducesMotion));
+        context_.tell(stage_.sandbox.openScenario(*scenario));
     });
     commands.on<request::PartitionNetwork>(
         [this] { stage_.diagram.perform(partitionOffer(stage_.timeline().world())); });
@@ -191,9 +189,8 @@ std::string SandboxScreen::openTopic(const std::string& id, const std::string& s
     if (!topic) return text::message("There is no topic named {topic}.", {{"topic", shown(id)}});
     const auto found = scenario.empty() ? lesson::LinkTarget() : lesson::findScenario(id, scenario);
     if (!found.error.empty()) return found.error;
-    std::string error = stage_.sandbox.openTopic(*topic, !context_.reducesMotion);
-    if (error.empty() && found.index > 0)
-        error = stage_.sandbox.openScenario(found.index, !context_.reducesMotion);
+    std::string error = stage_.sandbox.openTopic(*topic);
+    if (error.empty() && found.index > 0) error = stage_.sandbox.openScenario(found.index);
     return error;
 }
 
@@ -277,15 +274,15 @@ std::optional<msg::SandboxControls> SandboxScreen::changedControls() {
     // The page refers to settings by position, which changes when a part is added.
     state.push_back(std::to_string(settingsOf(stage_.topic(), timeline.setup().scenario).size()));
     state.push_back(std::to_string(stage_.sandbox.serverCount()));
-    state.emplace_back(stage_.playback.paceLabel());
+    state.emplace_back(stage_.playback.speed.paceLabel());
     state.push_back(std::to_string(timeline.world().flaws().bits()));
     if (state == sentControls_) return std::nullopt;
     sentControls_ = std::move(state);
     msg::SandboxControls view{};
     view.quickSettings = quickSettings(stage_, settings_);
     view.hasNetwork = stage_.topic().network;
-    for (const double speed : stage_.playback.speedChoices())
-        view.speeds.push_back(stage_.playback.speedLabel(speed));
+    for (const double speed : stage_.playback.speed.choices())
+        view.speeds.push_back(stage_.playback.speed.label(speed));
     for (const lesson::Sandbox::Example& example : content.scenarios)
         view.scenarios.push_back(
             {.id = example.id, .name = example.name, .description = example.description});
@@ -359,6 +356,7 @@ msg::SandboxUpdate SandboxScreen::update() {
         .edits = edits_ + timeline.revision(),
         .fileName = opened_ ? opened_->fileName : std::string(),
         .stage = stage_.view(),
+        .cues = stage_.cueControls(),
         .status = statusView(),
         .branches = std::move(branches),
         .branch = timeline.branch(),
@@ -370,12 +368,13 @@ msg::SandboxUpdate SandboxScreen::update() {
         .scenario = stage_.sandbox.scenario(),
         .controls = changedControls(),
         .track = track_.update()};
+    if (!isInspecting_) return view;
     if (tab_ == msg::Tab::rules || tab_ == msg::Tab::allRules) view.rules = shownRules();
     if (tab_ == msg::Tab::settings) view.settings = settingsPanel(stage_, settings_);
     if (tab_ == msg::Tab::invariants) view.invariants = invariantsPanel(stage_);
     if (view.invariants && session::canEditInvariants(stage_))
         view.exampleCondition = session::exampleCondition(timeline);
-    if (tab_ == msg::Tab::charts) view.charts = chartsPanel(stage_);
+    if (tab_ == msg::Tab::charts) view.charts = chartsPanel(stage_, charts_);
     return view;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "session/sandbox/chart_history.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "web/engine/scripts.h"
 #include "web/engine/set_up.h"
@@ -20,19 +21,19 @@ public:
     void openRun(std::shared_ptr<OpenedRun> opened);
     SetUpMode& setUp() { return setUp_; }
 
-    void showTab(msg::Tab tab) { tab_ = tab; }
+    void showTab(msg::Tab tab) {
+        tab_ = tab;
+        isInspecting_ = true;
+    }
 
     msg::SandboxUpdate update();
     msg::ViewUpdate view() override { return update(); }
     std::vector<Stage*> stages() override { return {&stage_}; }
-    bool isAnimating() const override { return stage_.playback.isPlaying(); }
-    bool tick(double seconds) override { return stage_.tick(seconds); }
     std::optional<double> timelineHandle() const override { return track_.handle(); }
 
 private:
     // Returns false if the topic has no run to continue.
     bool resumeTopic(const std::string& id);
-    void addPlaybackCommands();
     void addRunCommands();
     void noteReplacedRun();
     // Puts a run on screen with its scenario, and continues its autosave.
@@ -48,6 +49,7 @@ private:
     Stage stage_;
     SetUpMode setUp_;
     TimelineTrack track_;
+    session::ChartHistory charts_{stage_};
     std::size_t shownRule_ = 0;
     std::vector<std::string> sentControls_;
     session::SettingList settings_;
@@ -55,6 +57,7 @@ private:
     std::string runId_;
     std::size_t edits_ = 0;
     bool hasHadRun_ = false;
+    bool isInspecting_ = false;
     msg::Tab tab_ = msg::Tab::rules;
 };
 

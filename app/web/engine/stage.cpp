@@ -2,22 +2,20 @@
 #include "web/engine/stage.h"
 
 #include <algorithm>
+#include <stdexcept>
 #include <unordered_map>
+#include <utility>
 
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
 #include "kernel/short_text.h"
+#include "session/commands/commands.h"
 #include "session/playback/narration.h"
-#include "session/sandbox/sandbox_settings.h"
-#include "session/stage/lesson_view.h"
 #include "svg/animated_mark.h"
 
 namespace lockstep::web {
 
 namespace {
-
-// Optional panels are left out rather than making any text smaller than this, in pixels.
-constexpr double smallestText = 11;
 
 // Follows a link, circles a round mark, and frames any other. It moves with the mark.
 drawing::Mark outlineAround(const drawing::Mark& mark, bool isFocus) {
@@ -87,91 +85,94 @@ std::vector<std::string> marksOf(const drawing::Figure& figure, theme::Palette p
 
 Stage::Stage(Context& context, std::size_t slot)
     : Simulation(context.catalog), context_(context), slot_(slot) {
-    run.message.subscribe([this](const std::string& message) { context_.tell(message); });
-    run.moved.subscribe([this](session::Move move) {
-        isStale_ = true;
-        slides_ = move == session::Move::step || flow.isOpen();
-    });
-    flow.viewChanged.subscribe([this] { isStale_ = slides_ = true; });
-    playback.spotlightChanged.subscribe([this] { isStale_ = slides_ = true; });
-    playback.animationChanged.subscribe([this] {
-        if (!context_.reducesMotion || !playback.isAnimating()) isStale_ = true;
-    });
+    presenter.useFigures(context.figures);
     playback.reducesMotion = [this] { return context_.reducesMotion; };
-    diagram.figureChanged.subscribe([this] { invalidate(); });
+    run.message.subscribe([this](const std::string& message) { context_.tell(message); });
     diagram.courseRequested.subscribe([this](const std::string& id) { context_.course = id; });
-    run.replaced.subscribe([this] {
-        playback.setStepTimer(topicFigures().timeStep, topicFigures().followsClock);
-        highlights_.clear();
-        pointedItem_ = {};
-        emphasis_ = {};
-        emphasizedPanel_.clear();
-        if (flow.isOpen() || sandbox.resetsPanels()) preferredPanel_.clear();
-        if (std::exchange(pacedTopic_, &topic()) == &topic()) return;
-        playback.setTopicSpeed(topicFigures().pace);
-        playback.setSpeed(topicFigures().pace);
+    presenter.lessonRequested.subscribe([this](const std::string& id) {
+        (context_.catalog.find(id) ? context_.course : context_.requestedLesson) = id;
     });
+    observe();
+}
+
+void Stage::observe() {
+    run.moved.subscribe([this](session::Move move) {
+        isStale_ = hasMoved_ = true;
+        slides_ = move == session::Move::step || flow.isOpen();
+        arePanelsStale_ |= !playback.isAnimating();
+    });
+    flow.viewChanged.subscribe([this] { isStale_ = arePanelsStale_ = slides_ = true; });
+    playback.cueChanged.subscribe([this] {
+        isStale_ = hasNewCue_ = true;
+        arePanelsStale_ |= !playback.isPlaying();
+    });
+    playback.changed.subscribe([this] { isStale_ = hasNewCue_ = true; });
+    playback.animationChanged.subscribe([this] { invalidate(); });
+    diagram.figureChanged.subscribe([this] { invalidate(); });
+    const auto rearrange = [this] { isStale_ = arePanelsStale_ = true; };
+    flow.changed.subscribe(rearrange);
+    setUp.changed.subscribe(rearrange);
+    presenter.changed.subscribe(rearrange);
 }
 
 void Stage::addCommands(Commands& commands) {
-    commands.on<request::Play>([this] { playback.toggle(); });
-    commands.on<request::Step>([this] { run.step(); });
-    commands.on<request::StepBack>([this] { run.back(); });
+    commands.on<request::Perform>([this](const auto& request) {
+        const session::CommandSpec* command = session::findCommand(request.id);
+        if (!command || !command->action) throw std::invalid_argument("No action: " + request.id);
+        session::perform(*command, *this);
+    });
+    commands.on<request::GoToCue>(
+        [this](const auto& request) { session::goToCue(*this, request.index); });
     commands.on<request::Undo>([this] { diagram.undo(); });
     commands.on<request::Seek>([this](const auto& request) { run.goTo(request.step); });
-    commands.on<request::Faster>([this] { playback.faster(); });
-    commands.on<request::Slower>([this] { playback.slower(); });
-    commands.on<request::Pace>([this] { playback.togglePace(); });
-    commands.on<request::Explain>([this] { playback.explain(flow.view()); });
 }
 
+// Heavy traffic takes a step in most frames. The counters around the diagram may lag a little, but
+// the controls and a lesson's goal must change with the picture.
 bool Stage::tick(double seconds) {
-    if (!playback.isPlaying()) return false;
-    const Step before = timeline().step();
-    playback.advance(seconds);
-    // A frame of an animation changes only the diagram.
-    hasNewView_ |=
-        timeline().step() != before || slides_ || (isStale_ && playback.animation().steps.empty());
+    constexpr double maxDelaySeconds = 0.2;
+    if (!playback.isAnimating()) return false;
+    playback.tick(seconds);
     sinceView_ += seconds;
-    if (playback.isPlaying() && (!hasNewView_ || canDelayView())) return false;
-    hasNewView_ = false;
+    const bool isDue = sinceView_ >= maxDelaySeconds || flow.isInGoal();
+    if (!hasNewCue_ && !(hasMoved_ && isDue) && playback.isAnimating()) return false;
+    hasNewCue_ = hasMoved_ = false;
     sinceView_ = 0;
     return true;
 }
 
-// Heavy traffic takes a step in most frames. The counters around the diagram may lag a little, but
-// the headline must change with the picture.
-bool Stage::canDelayView() {
-    constexpr double maxDelaySeconds = 0.2;
-    if (flow.isOpen() || !playback.animation().isFullSpeed) return false;
-    const session::Narration told = playback.narration({}, false);
-    const std::string words = told.what + told.why;
-    return std::exchange(toldWords_, words) == words && sinceView_ < maxDelaySeconds;
-}
-
-msg::Stage Stage::view() const {
-    const session::Narration narration = playback.narration(flow.view(), flow.isOpen());
-    return {.what = narration.what,
-            .why = narration.why,
-            .ink = drawing::nameOf(session::inkOf(narration)),
+msg::Stage Stage::view() {
+    hasNewCue_ = hasMoved_ = false;
+    std::vector<std::string> refused;
+    for (const session::CommandSection& section : session::commandSections()) {
+        for (const session::CommandSpec& command : section.commands)
+            if (command.action && refusalOf(command, *this)) refused.emplace_back(command.id);
+    }
+    const session::Cue* cue = presenter.cue();
+    return {.sentence = cue ? cue->plainSentence() : "",
+            .reason = presenter.reason(),
             .step = timeline().step(),
             .steps = timeline().stepCount(),
             .flawedSteps = session::flawedSteps(timeline()),
             .time = toShortText(timeline().time()),
             .showsSheet = flow.showsSheet(),
             .takesAnswers = diagram.takesAnswers(),
-            .canStep = run.canStep(),
             .canUndo = diagram.canUndo(),
             .isPlaying = playback.isPlaying(),
-            .canExplain = !flow.isOpen() && playback.canExplain({}),
-            .pace = playback.paceLabel(),
-            .speed = playback.speedLabel(),
-            .speedMeaning = playback.speedHint()};
+            .refused = std::move(refused),
+            .pace = playback.speed.paceLabel(),
+            .speed = playback.speed.label(),
+            .speedMeaning = playback.speed.hint()};
+}
+
+msg::CueControls Stage::cueControls() const {
+    const session::StageBar bar = session::stageBar(*this);
+    return {.bar = bar, .hasDots = bar.cues <= session::maxProgressDots};
 }
 
 void Stage::highlight(std::vector<std::string> items) {
-    if (highlights_ != items) invalidate();
-    highlights_ = std::move(items);
+    if (presenter.highlights != items) isStale_ = arePanelsStale_ = true;
+    presenter.highlights = std::move(items);
 }
 
 void Stage::pointAt(const std::string& item) {
@@ -179,7 +180,7 @@ void Stage::pointAt(const std::string& item) {
     const bool hasDetails =
         mark && (mark->role == drawing::Role::event || mark->id.kind() == "server");
     const drawing::ItemId id = hasDetails ? mark->id : drawing::ItemId();
-    if (std::exchange(pointedItem_, id) != id) invalidate();
+    if (std::exchange(presenter.pointed, id) != id) invalidate();
 }
 
 void Stage::hover(const std::string& item, bool hasRing) {
@@ -212,151 +213,57 @@ Nullable<std::vector<std::string>> Stage::takeRings() {
 
 void Stage::redraw() {
     figure_ = std::make_shared<drawing::Figure>();
-    invalidate();
+    isStale_ = arePanelsStale_ = true;
 }
 
-void Stage::preferPanel(std::string name) {
-    preferredPanel_ = std::move(name);
-    invalidate();
+void Stage::setSlideArea(drawing::Size size,
+                         const std::shared_ptr<const figures::TopicFigures>& live) {
+    presenter.hasLinks = listsPanels_ = false;
+    if (std::exchange(slideArea_, size) != size) invalidate();
+    if (std::exchange(presenter.liveFigures, live) != live) invalidate();
 }
 
-// The panels that the lesson asks for, or else all but the extra ones.
-std::vector<std::string> Stage::panelNames(const figures::Diagram& drawn) const {
-    std::vector<std::string> all;
-    std::vector<std::string> standard;
-    for (const figures::Panel& panel : drawn.panels) {
-        all.push_back(panel.name);
-        if (panel.kind != figures::PanelKind::extra) standard.push_back(panel.name);
-    }
-    std::vector<std::string> wanted;
-    for (const lesson::Reference& panel : flow.view().panels)
-        if (std::count(all.begin(), all.end(), panel.name) > 0) wanted.push_back(panel.name);
-    for (const std::string& name : sandbox.panels())
-        if (std::count(all.begin(), all.end(), name) > 0) wanted.push_back(name);
-    // The other panels are offered once the user has begun to experiment.
-    const bool offersAll = sandbox.example() && !sandbox.isUnchangedScenario(timeline());
-    for (const std::string& name : offersAll ? standard : std::vector<std::string>())
-        if (std::count(wanted.begin(), wanted.end(), name) == 0) wanted.push_back(name);
-    return wanted.empty() ? standard : wanted;
+session::Viewport Stage::viewport(drawing::Size pixels) const {
+    return {
+        .pixels = pixels, .themeScale = palette().textScale(), .isSlide = slideArea_.has_value()};
 }
 
-// A phone may fit only one of a lesson's panels, which should be the one that the lesson points at.
-// That panel stays until the lesson points elsewhere.
-std::string Stage::panelForEmphasis(figures::View view) const {
-    if (!flow.isOpen() || slideArea_ || view.work || view.panels.size() < 2) return {};
-    std::string item = view.highlights.empty() ? "" : view.highlights.front();
-    if (!view.callouts.empty()) item = view.callouts.front().item;
-    const std::tuple emphasis(item, timeline().step(), view.size.width);
-    if (item.empty() || std::exchange(emphasis_, emphasis) == emphasis) return emphasizedPanel_;
-    const auto drawsItem = [&] {
-        return figures::findItem(figures::buildFigure(topicFigures(), timeline().moment(), view),
-                                 item) != nullptr;
-    };
-    if (drawsItem()) return emphasizedPanel_ = "";
-    for (const std::string& name : std::exchange(view.panels, {})) {
-        view.panels = {name};
-        if (drawsItem()) return emphasizedPanel_ = name;
-    }
-    return emphasizedPanel_;
+std::optional<session::Viewport> Stage::shownViewport() const {
+    const drawing::Size pixels = slideArea_.value_or(context_.viewports[slot_]);
+    if (!presenter.topic() || pixels.width < 1 || pixels.height < 1) return std::nullopt;
+    return viewport(pixels);
 }
 
-figures::View Stage::figureView(drawing::Size pixels) const {
-    // Text has the desktop's size where there is room, and its smallest size on a phone.
-    const double desktopScale = std::max(figures::screenScale, context_.palette.textScale());
-    const double smallestScale = smallestText / drawing::size::small;
-    const double scale = std::min(
-        {desktopScale, std::max(smallestScale, pixels.width / figures::slideDiagramSize.width),
-         std::max(smallestScale, pixels.height / figures::slideDiagramSize.height)});
-    figures::View view{{pixels.width / scale, pixels.height / scale}, false};
-    view.minScale = smallestScale / scale;
-    if (slideArea_) {
-        view = {*slideArea_, false};
-        view.isSlide = true;
-        view.minScale = figures::slideMinScale;
-    }
-
-    if (const auto page = topicFigures().measure ? flow.pageAhead() : nullptr;
-        page != measuredPage_) {
-        measuredPage_ = page;
-        reserved_ = page ? figures::spaceNeeded(topicFigures(), *page) : figures::ReservedSpace();
-    }
-    view.state.reserved = reserved_;
-    if (reserved_.empty() && !slideArea_)
-        view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
-    view.state.hovered = pointedItem_;
-    if (!setUp.isOpen()) {
-        view.state.spotlight = playback.spotlight(flow.view());
-        view.state.instant = playback.instant(flow.view());
-    }
-    session::applyLessonView(view, flow.view(), topic());
-    if (view.panels.empty() && !setUp.isOpen() && !liveFigures_) view.panels = sandbox.panels();
-    view.highlights.insert(view.highlights.end(), highlights_.begin(), highlights_.end());
-    const std::string first = preferredPanel_.empty() ? panelForEmphasis(view) : preferredPanel_;
-    if (first.empty()) return view;
-    const figures::Diagram drawn = diagramFor(topicFigures(), timeline().moment(), view);
-    std::vector<std::string> names = panelNames(drawn);
-    const auto preferred = std::find(names.begin(), names.end(), first);
-    if (preferred == names.end()) return view;
-    std::rotate(names.begin(), preferred, preferred + 1);
-    // A scenario's panel can be another view of a standard one, so the two sets are never mixed.
-    const std::vector<std::string> own = sandbox.panels();
-    const auto isOwn = [&](const std::string& name) {
-        return std::count(own.begin(), own.end(), name) > 0;
-    };
-    const auto isOwnView = [&](const figures::Panel& panel) {
-        return panel.kind == figures::PanelKind::extra && isOwn(panel.name);
-    };
-    if (std::any_of(drawn.panels.begin(), drawn.panels.end(), isOwnView))
-        std::erase_if(names, [&](const auto& name) { return isOwn(name) != isOwn(first); });
-    view.panels = std::move(names);
-    return view;
-}
-
-const figures::TopicFigures& Stage::drawnFigures() const {
-    const bool isLive = liveFigures_ && liveFigures_->topic == topic().id && !setUp.isOpen();
-    return isLive ? *liveFigures_ : topicFigures();
-}
-
-drawing::Figure Stage::buildFigure(drawing::Size pixels) const {
-    return figures::buildFigure(drawnFigures(), timeline().moment(), figureView(pixels));
-}
-
-std::vector<msg::Panel> Stage::panelsMessage(const figures::Diagram& drawn,
-                                             const figures::View& view) const {
-    const std::vector<std::string> shown = figures::panelsShown(drawn, view);
+Nullable<std::vector<msg::Panel>> Stage::takePanels() {
+    const auto shown = listsPanels_ && arePanelsStale_ ? shownViewport() : std::nullopt;
+    if (!shown) return std::nullopt;
+    arePanelsStale_ = false;
     std::vector<msg::Panel> panels;
-    for (const std::string& name : panelNames(drawn)) {
-        panels.push_back({.name = name,
-                          .label = figures::panelTitle(name),
-                          .isShown = std::count(shown.begin(), shown.end(), name) > 0});
+    if (setUp.isOpen()) return panels;
+    // A lesson offers only the panels that it names, since another could give away an answer.
+    const std::vector<lesson::Reference> named = flow.view().panels;
+    const std::vector<std::string> own = sandbox.panels();
+    for (const session::PanelChoice::Entry& panel : presenter.panels(*shown)) {
+        const bool isOffered =
+            named.empty() ? !panel.isExtra || std::ranges::count(own, panel.name) > 0
+                          : std::ranges::count(named, panel.name, &lesson::Reference::name) > 0;
+        if (isOffered)
+            panels.push_back({panel.name, figures::panelTitle(panel.name), panel.isShown});
     }
     return panels;
 }
 
 Nullable<msg::Figure> Stage::takeFigure() {
-    const drawing::Size pixels = slideArea_.value_or(context_.viewports[slot_]);
-    if (!isStale_ || !run.hasTimeline() || pixels.width < 1 || pixels.height < 1)
-        return std::nullopt;
+    const auto shown = isStale_ ? shownViewport() : std::nullopt;
+    if (!shown) return std::nullopt;
     isStale_ = false;
-    figures::View view = figureView(pixels);
-    if (!setUp.isOpen()) view.state.animation = playback.animation();
-    if (context_.reducesMotion) view.state.animation.steps.clear();
-    if (!view.state.animation.steps.empty()) slides_ = false;
-    // The list of panels comes from the diagram that is drawn, so that it is described only once.
-    figures::TopicFigures listed = topicFigures();
-    listed.diagram = [this, view](const Moment& moment, const figures::ViewState& state) {
-        figures::Diagram drawn = drawnFigures().diagram(moment, state);
-        panels_ = panelsMessage(drawn, view);
-        return drawn;
-    };
-    if (view.work) panels_.clear();  // unless the topic is drawn as well
-    const auto previous = std::exchange(figure_, diagram.build(listed, view));
+    const auto previous = std::exchange(figure_, presenter.frame(*shown));
+    const bool isTimed = diagram.isDragging() || !playback.animation().steps.empty();
     return msg::Figure{.width = figure_->size.width,
                        .height = figure_->size.height,
                        .description = figure_->description.text,
-                       .slides = std::exchange(slides_, false) && !diagram.isDragging(),
-                       .marks = marksSince(*figure_, palette(), *previous),
-                       .panels = setUp.isOpen() ? std::vector<msg::Panel>() : panels_};
+                       .slides = std::exchange(slides_, false) && !isTimed,
+                       .marks = marksSince(*figure_, palette(), *previous)};
 }
 
 }  // namespace lockstep::web

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One run with its playback and its diagram.
+// One run, whose frames from session::Presenter it turns into messages.
 #pragma once
 
 #include <memory>
 #include <optional>
-#include <tuple>
-#include <utility>
 
-#include "figures/view.h"
 #include "session/run/simulation.h"
 #include "web/engine/context.h"
 
@@ -30,77 +27,63 @@ public:
     const figures::TopicFigures& topicFigures() const { return *context_.figures.find(topic().id); }
     std::size_t slot() const { return slot_; }
 
-    // Adds the commands for stepping and playing.
+    // Adds the commands for moving through the run.
     void addCommands(Commands& commands);
-    // Returns true if a step was played or the playback stopped.
+    // Returns true if the page needs a new view.
     bool tick(double seconds);
-    // The narration and the position in the run.
-    msg::Stage view() const;
+    // The callout's words and the position in the run.
+    msg::Stage view();
+    msg::CueControls cueControls() const;
 
     void highlight(std::vector<std::string> items);
     void hover(const std::string& item, bool hasRing);
     std::string hoveredItem() const { return hovered_; }
     void focus(const std::string& item);
-    // Shows this panel even if the others then do not fit.
-    void preferPanel(std::string name);
     // Draws for a slide from now on: at this size in the figure's units, in the projector's colors.
     // `live` is the fixed layout of a live run, or null.
-    void setSlideArea(drawing::Size size,
-                      const std::shared_ptr<const figures::TopicFigures>& live) {
-        if (std::exchange(slideArea_, size) != size) invalidate();
-        if (std::exchange(liveFigures_, live) != live) invalidate();
-    }
+    void setSlideArea(drawing::Size size, const std::shared_ptr<const figures::TopicFigures>& live);
     theme::Palette palette() const {
         return slideArea_ ? theme::Palette{theme::Kind::projector} : context_.palette;
     }
-    void invalidate() { isStale_ = true; }
+    session::Viewport viewport(drawing::Size pixels) const;
     // Sends every mark again, for a page that has none of them or that has changed its theme.
     void redraw();
     // The figure if it has changed since the last call, or null.
     Nullable<msg::Figure> takeFigure();
-    // The same for the markup of the hover and focus rings.
+    // The same for the panels that the user can choose from, and for the hover and focus rings.
+    Nullable<std::vector<msg::Panel>> takePanels();
     Nullable<std::vector<std::string>> takeRings();
+    // Listing them costs as much as a frame, so a page that shows no list turns it off.
+    void listPanels(bool lists) { arePanelsStale_ = listsPanels_ = lists; }
     const drawing::Figure& figure() const { return *figure_; }
-    figures::View figureView(drawing::Size pixels) const;
-    drawing::Figure buildFigure(drawing::Size pixels) const;
 
     // Gets each click first, and returns true to keep it from the diagram.
     std::function<bool(const std::string& item)> takesClick;
 
 private:
-    bool canDelayView();
-    const figures::TopicFigures& drawnFigures() const;
+    void observe();
+    void invalidate() { isStale_ = true; }
+    // Null until there is a run, and a place to draw it.
+    std::optional<session::Viewport> shownViewport() const;
     // A space-time diagram highlights what happened before the event that the user points at.
     void pointAt(const std::string& item);
-    std::string panelForEmphasis(figures::View view) const;
-    std::vector<std::string> panelNames(const figures::Diagram& drawn) const;
-    std::vector<msg::Panel> panelsMessage(const figures::Diagram& drawn,
-                                          const figures::View& view) const;
 
     Context& context_;
     std::size_t slot_;
     std::optional<drawing::Size> slideArea_;
-    std::shared_ptr<const figures::TopicFigures> liveFigures_;
     std::shared_ptr<const drawing::Figure> figure_ = std::make_shared<drawing::Figure>();
-    std::vector<std::string> highlights_;
     std::string hovered_;
     std::string focused_;
-    drawing::ItemId pointedItem_;
     std::vector<drawing::Mark> rings_;
-    std::vector<msg::Panel> panels_;
-    std::string preferredPanel_;
-    const TopicInfo* pacedTopic_ = nullptr;
-    mutable session::LessonFlow::PlayedPage measuredPage_;
-    mutable figures::ReservedSpace reserved_;
-    // The item, step and width for which panelForEmphasis() found `emphasizedPanel_`.
-    mutable std::tuple<std::string, Step, double> emphasis_;
-    mutable std::string emphasizedPanel_;
     bool hasHoverRing_ = false;
     bool isStale_ = true;
-    bool hasNewView_ = false;
-    double sinceView_ = 0;  // in seconds
-    std::string toldWords_;
+    bool listsPanels_ = true;
+    bool arePanelsStale_ = true;
     bool slides_ = false;  // the next figure is animated from the previous one
+    // Since the last view.
+    bool hasNewCue_ = false;
+    bool hasMoved_ = false;
+    double sinceView_ = 0;  // in seconds
 };
 
 }  // namespace lockstep::web

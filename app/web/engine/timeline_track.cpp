@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "web/engine/timeline_track.h"
 
-#include "session/playback/reached_milestones.h"
+#include <algorithm>
 
 namespace lockstep::web {
 
@@ -19,13 +19,16 @@ TimelineTrack::TimelineTrack(Stage& stage, Screen& screen) : stage_(stage), mode
 std::optional<msg::Track> TimelineTrack::update() {
     if (width_ <= 0) return std::nullopt;
     const session::TimelineView& view = model_.update(width_);
+    const auto reached = std::ranges::count_if(view.milestones, [this](const auto& milestone) {
+        return milestone.step <= stage_.timeline().step();
+    });
     msg::Track track{{},
                      {},
                      {},
                      view.flaws,
                      view.previousPage,
                      view.nextPage,
-                     session::reachedMilestones(view, stage_.playback, stage_.timeline())};
+                     static_cast<std::size_t>(reached)};
     for (const session::TimelineMilestone& milestone : view.milestones) {
         track.milestones.push_back({.step = milestone.step,
                                     .x = milestone.x,

@@ -16,6 +16,7 @@ struct CommandInfo {
     std::vector<Item> keys;  // "Ctrl+Right", labeled "Ctrl+→"
     bool startsGroup;
     bool worksInSetUp;
+    bool hasAction;  // for Perform
 };
 
 struct CommandTable {

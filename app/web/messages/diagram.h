@@ -2,6 +2,7 @@
 // A diagram, its playback and its input.
 #pragma once
 
+#include "session/stage/stage_bar.h"
 #include "web/messages/text.h"
 
 namespace lockstep::web::msg {
@@ -24,34 +25,42 @@ struct Figure {
     std::string description;
     bool slides;
     std::vector<Mark> marks;
-    std::vector<Panel> panels;
 };
 
-// The figure and the markup of the hover and focus rings are null unless they have changed.
+// The figure, its panels and the markup of the hover and focus rings are null unless they may have
+// changed.
 struct DiagramUpdate {
     std::size_t slot;
     std::int64_t time;
     Nullable<Figure> figure;
+    Nullable<std::vector<Panel>> panels;
     Nullable<std::vector<std::string>> rings;
 };
 
 struct Stage {
-    std::string what;
-    std::string why;
-    std::string ink;
+    // For screen readers: the callout's sentence, and the answer to "Why?" while that is open.
+    std::string sentence;
+    std::string reason;
     std::size_t step;
     std::size_t steps;
     std::vector<std::uint32_t> flawedSteps;
     std::string time;
     bool showsSheet;
     bool takesAnswers;  // blanks can be filled in, or items marked
-    bool canStep;
     bool canUndo;
     bool isPlaying;
-    bool canExplain;  // the causes of the headline can be replayed
+    std::vector<std::string> refused;  // the commands that Perform would refuse now
     std::string pace;
     std::string speed;
     std::string speedMeaning;
+};
+
+using StageBar = session::StageBar;
+
+// The row of controls below the diagram.
+struct CueControls {
+    StageBar bar;
+    bool hasDots;  // few enough cues for a dot each
 };
 
 // In the figure's coordinates.
@@ -62,6 +71,7 @@ struct Pointer {
 };
 
 struct Hover {
+    std::string item;
     std::string cursor;
     std::string hint;
 };
@@ -75,14 +85,10 @@ struct Press {
 
 namespace lockstep::web::request {
 
-struct Play : Command {};
-struct Step : Command {};
-struct StepBack : Command {};
+// Any command that has an action in its row of the command table.
+struct Perform : Command, msg::Id {};
 struct Undo : Command {};
-struct Faster : Command {};
-struct Slower : Command {};
-struct Pace : Command {};
-struct Explain : Command {};
+struct GoToCue : Command, msg::Index {};
 struct Seek : Command {
     std::uint32_t step;
 };

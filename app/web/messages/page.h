@@ -145,6 +145,7 @@ struct Page {
     std::optional<Goal> goal = {};
     std::optional<Comparison> comparison = {};
     std::optional<std::string> chartSource = {};  // for "Open in Compare"
+    std::optional<std::string> chartResult = {};
 };
 
 }  // namespace lockstep::web::msg

@@ -82,9 +82,9 @@ struct PresentView {
     int pageVersion;
     int slideVersion;
     bool isBlack;
-    bool isLive;  // the diagram fills the page above a headline
+    bool isLive;  // the stage fills the page
     bool isPlaying;
-    bool isAnimating;  // also while a headline fades in
+    bool isAnimating;  // also while tokens finish their way
     PresentationMode mode;
     std::string whatIfHint;
     std::string slideName = {};  // for a link; empty if that needs none

@@ -5,8 +5,8 @@
 #include "web/messages/form.h"
 #include "web/messages/lesson.h"
 #include "web/messages/present.h"
+#include "web/messages/start.h"
 #include "web/messages/study.h"
-#include "web/messages/tour.h"
 
 namespace lockstep::web::msg {
 
@@ -22,7 +22,7 @@ struct NoView {
 };
 
 using ViewUpdate =
-    std::variant<NoView, LessonView, StudyView, SandboxUpdate, PresentView, TourView>;
+    std::variant<NoView, LessonView, StudyView, SandboxUpdate, PresentView, StartView>;
 
 struct Reply {
     std::optional<std::string> failure = {};
@@ -34,6 +34,7 @@ struct Reply {
     std::optional<double> timelineHandle = {};
     std::string notice;
     std::optional<std::string> course = {};  // the topic whose course the page should open
+    std::optional<std::string> lesson = {};  // the same for a lesson
     std::vector<std::string> savedFileReports;
     bool hasSaved;
     bool isOnlyDraft;  // what it saved is an unsubmitted answer or an unfinished goal

@@ -98,6 +98,7 @@ struct Chart {
     double least;
     double most;
     std::vector<ChartLine> lines;
+    std::vector<ChartLine> earlier;  // from before the latest change
     std::vector<ChartBand> bands;
 };
 
@@ -154,6 +155,7 @@ struct SandboxUpdate {
     std::size_t edits;     // changes whenever the user changes the run
     std::string fileName;  // empty unless the run is from a file
     Stage stage;
+    CueControls cues;
     SandboxStatus status;
     std::vector<std::string> branches;
     int branch;
@@ -224,14 +226,16 @@ struct OpenSandbox : Command {
     bool isSetUp = false;
     std::string draft = {};
 };
+// The side panel and the list of panels are sent only while Inspect is open.
+struct Inspect : Command {
+    bool isOpen;
+};
 struct Tab : Command {
     msg::Tab name;
 };
 struct Action : Command, msg::Index {};
 struct Flaw : Command, msg::Index {};
 struct Branch : Command, msg::Index {};
-struct NextMilestone : Command {};
-struct PreviousMilestone : Command {};
 struct ChooseSpeed : Command, msg::Index {};
 struct ChoosePreset : Command {
     std::size_t dial;

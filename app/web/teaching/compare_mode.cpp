@@ -76,11 +76,14 @@ void CompareMode::addControlActions() {
 
 void CompareMode::addPlaybackActions() {
     actions_.on<request::Tick>([this](const auto& request) { controller_.tick(request.seconds); });
-    actions_.on<request::Play>([this] { controller_.togglePlay(); });
-    actions_.on<request::Step>([this] { controller_.step(); });
-    actions_.on<request::StepBack>([this] { controller_.back(); });
-    actions_.on<request::Faster>([this] { controller_.setSpeed(controller_.speed() * 2); });
-    actions_.on<request::Slower>([this] { controller_.setSpeed(controller_.speed() / 2); });
+    actions_.on<request::Perform>([this](const auto& request) {
+        const std::string& id = request.id;
+        if (id == "play") controller_.togglePlay();
+        if (id == "step") controller_.step();
+        if (id == "back") controller_.back();
+        if (id == "faster") controller_.setSpeed(controller_.speed() * 2);
+        if (id == "slower") controller_.setSpeed(controller_.speed() / 2);
+    });
     actions_.on<request::FirstDifference>([this] { controller_.goToFirstDifference(); });
     actions_.on<request::SeekLanes>(
         [this](const auto& request) { controller_.seek(request.position); });

@@ -23,7 +23,8 @@ std::optional<publish::ScreenView> screenViewOf(const Extension& engine) {
     // Right after the engine has been replaced, the page has not reported a size yet.
     drawing::Size pixels = engine.context.viewports[stage.slot()];
     if (pixels.width < 1 || pixels.height < 1) pixels = slides::Layout().size;
-    figures::View view = isSetUp ? stage.diagram.draftView() : stage.figureView(pixels);
+    figures::View view =
+        isSetUp ? stage.diagram.draftView() : stage.presenter.view(stage.viewport(pixels));
     const auto topic = isSetUp ? setUpPicture(stage.topicFigures()) : stage.topicFigures();
     const Moment moment = stage.shownTimeline().moment();
     const auto fixed = withPanels(topic, panelsShown(diagramFor(topic, moment, view), view));
@@ -31,8 +32,7 @@ std::optional<publish::ScreenView> screenViewOf(const Extension& engine) {
     return publish::screenViewOf(
         fixed, view,
         isSetUp ? slides::slideOf(stage.setUp.draft())
-                : slides::slideOf(stage.run.sharedTimeline(), stage.flow.view(),
-                                  stage.playback.storyOnScreen(stage.flow.view())),
+                : slides::slideOf(stage.run.sharedTimeline(), stage.flow.view()),
         stage.run.shownTime(), isSetUp);
 }
 

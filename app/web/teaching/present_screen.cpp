@@ -238,9 +238,8 @@ void PresentScreen::showDiagram() {
 }
 
 bool PresentScreen::tick(double seconds) {
-    const bool hasStepped = stage_.tick(seconds);
     player_.tick(seconds);
-    return needsLayout_ || (hasStepped && !player_.view().isMoving);
+    return needsLayout_;
 }
 
 void PresentScreen::layOut() {
@@ -287,10 +286,11 @@ std::optional<drawing::Rect> PresentScreen::diagramArea() const {
     return deck_.placement().diagram;
 }
 
-msg::Exported PresentScreen::exportSlide(const request::ExportSlide& request) const {
+msg::Exported PresentScreen::exportSlide(const request::ExportSlide& request) {
     drawing::Figure slide = page_;
     if (const auto area = diagramArea()) {
-        slides::addDiagram(slide, stage_.buildFigure(deck_.placement().diagramSize()), *area);
+        const session::Viewport viewport = stage_.viewport(deck_.placement().diagramSize());
+        slides::addDiagram(slide, stage_.presenter.passiveFrame(viewport), *area);
         slide.time = std::max<drawing::Time>(slide.time, stage_.run.shownTime().count());
     }
     const std::string number = deck_.number() > 0 ? "-" + std::to_string(deck_.number()) : "";
@@ -318,10 +318,8 @@ msg::PresenterDetails PresentScreen::presenterDetails() {
     std::vector<msg::TextNode> notes;
     // The shelf has already removed a published lesson's notes, but a poll generates its own.
     if (stop && (source_ || hasNotes)) notes = richText(stop->notes);
-    if (deck_.isLive()) {
-        const session::Narration full = stage_.playback.narration({}, false);
-        notes.push_back({msg::NodeKind::text, full.what + ' ' + full.why, {}});
-    }
+    if (const session::Cue* cue = stage_.presenter.cue(); cue && deck_.isLive())
+        notes.push_back({msg::NodeKind::text, cue->plainSentence() + ' ' + cue->reason, {}});
     return {.notes = std::move(notes),
             .placeholder = hasNotes ? "No notes for this slide."
                                     : "This site was published without speaker notes.",
@@ -348,24 +346,25 @@ msg::ViewUpdate PresentScreen::view() {
     if (std::exchange(needsLayout_, false)) layOut();
     recordAnswer();
     const drawing::Size size = page_.size;
-    msg::PresentView view{.title = player_.presentation().title,
-                          .size = {size.width, size.height},
-                          .ground = stage_.palette().rgba(drawing::Ink(drawing::Ink::ground)).hex(),
-                          .text = slides::plainText(deck_.slide().blocks),
-                          .number = deck_.number(),
-                          .count = deck_.count(),
-                          .position = deck_.describePosition(),
-                          .state = player_.view().isBlack ? player_.describeState() : "",
-                          .prompt = numbers_.prompt(),
-                          .choices = choicesMessage(),
-                          .pageVersion = pageVersion_,
-                          .slideVersion = slideVersion_,
-                          .isBlack = player_.view().isBlack,
-                          .isLive = deck_.isLive(),
-                          .isPlaying = player_.view().isMoving || stage_.playback.isPlaying(),
-                          .isAnimating = isAnimating(),
-                          .mode = player_.mode(),
-                          .whatIfHint = session::whatIfHint()};
+    msg::PresentView view{
+        .title = player_.presentation().title,
+        .size = {size.width, size.height},
+        .ground = stage_.palette().rgba(drawing::Ink(drawing::Ink::ground)).hex(),
+        .text = deck_.isLive() ? stage_.view().sentence : slides::plainText(deck_.slide().blocks),
+        .number = deck_.number(),
+        .count = deck_.count(),
+        .position = deck_.describePosition(),
+        .state = player_.view().isBlack ? player_.describeState() : "",
+        .prompt = numbers_.prompt(),
+        .choices = choicesMessage(),
+        .pageVersion = pageVersion_,
+        .slideVersion = slideVersion_,
+        .isBlack = player_.view().isBlack,
+        .isLive = deck_.isLive(),
+        .isPlaying = player_.view().isMoving || stage_.playback.isPlaying(),
+        .isAnimating = isAnimating() || (stage_.playback.isAnimating() && !stage_.presenter.cue()),
+        .mode = player_.mode(),
+        .whatIfHint = session::whatIfHint()};
     if (view.number > 0)
         view.slideName = links_ ? links_->nameOf(view.number) : std::to_string(view.number);
     if (const auto area = diagramArea())

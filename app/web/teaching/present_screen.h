@@ -27,7 +27,7 @@ public:
 
     msg::ViewUpdate view() override;
     std::vector<Stage*> stages() override { return {&stage_}; }
-    bool isAnimating() const override { return player_.isAnimating() || sandbox_->isAnimating(); }
+    bool isAnimating() const override { return player_.isAnimating(); }
     bool tick(double seconds) override;
 
 private:
@@ -47,7 +47,7 @@ private:
     std::vector<msg::PollChoice> choicesMessage() const;
     // Where the live diagram is, unless it is hidden.
     std::optional<drawing::Rect> diagramArea() const;
-    msg::Exported exportSlide(const request::ExportSlide& request) const;
+    msg::Exported exportSlide(const request::ExportSlide& request);
     msg::SlidePicture pictureOf(const drawing::Figure& figure) const;
     msg::SlideList slideList() const;
     msg::PresenterDetails presenterDetails();
