@@ -241,6 +241,9 @@ function fade(element, appears) {
 const jumps = ({ template, flight }) =>
     template.hasAttribute('data-f') && flight.sent === flight.due;
 
+/** @param {string} id */
+const isCallout = (id) => id === 'cue' || id.startsWith('cue/');
+
 class Transition {
     /** @type {Change[]} */
     changes = [];
@@ -333,9 +336,10 @@ export class FigurePlayer {
             let id = template.getAttribute('data-i') ?? '';
             while (this.#marks.has(id)) id += '+';
             const was = before.get(id);
+            const slides = !!transition && !isCallout(id);
             this.#marks.set(
                 id,
-                was?.template === template ? was : instantiate(template, time, was, !!transition),
+                was?.template === template ? was : instantiate(template, time, was, slides),
             );
         }
         for (const [id, mark] of this.#marks) {
@@ -343,7 +347,12 @@ export class FigurePlayer {
             if (was === mark) continue;
             const kept = new Set(mark.parts);
             const removed = was?.parts.filter((part) => !kept.has(part)) ?? [];
-            if (!was || (jumps(mark) && !(jumps(was) && was.flight.due === mark.flight.due))) {
+            if (isCallout(id)) {
+                // It appears in its place, so that it can be read at once.
+            } else if (
+                !was ||
+                (jumps(mark) && !(jumps(was) && was.flight.due === mark.flight.due))
+            ) {
                 transition?.appear(mark);
             } else if (transition && !changesSides(id, before, this.#marks)) {
                 if (was.place.join() !== mark.place.join()) mark.slidesFrom = was.place;
@@ -364,7 +373,7 @@ export class FigurePlayer {
         }
         for (const [id, { element }] of before) {
             if (this.#marks.has(id)) continue;
-            if (transition && !element.getAttribute('data-o')) {
+            if (transition && !element.getAttribute('data-o') && !isCallout(id)) {
                 for (const text of element.querySelectorAll('text')) text.remove();
                 transition.fadeOut(element);
             } else {

@@ -367,7 +367,7 @@ msg::SandboxUpdate SandboxScreen::update() {
         .setUp = setUp_.view(),
         .scenario = stage_.sandbox.scenario(),
         .controls = changedControls(),
-        .track = track_.update()};
+        .track = isInspecting_ ? track_.update() : std::nullopt};
     if (!isInspecting_) return view;
     if (tab_ == msg::Tab::rules || tab_ == msg::Tab::allRules) view.rules = shownRules();
     if (tab_ == msg::Tab::settings) view.settings = settingsPanel(stage_, settings_);

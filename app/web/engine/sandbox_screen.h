@@ -29,7 +29,9 @@ public:
     msg::SandboxUpdate update();
     msg::ViewUpdate view() override { return update(); }
     std::vector<Stage*> stages() override { return {&stage_}; }
-    std::optional<double> timelineHandle() const override { return track_.handle(); }
+    std::optional<double> timelineHandle() const override {
+        return isInspecting_ ? track_.handle() : std::nullopt;
+    }
 
 private:
     // Returns false if the topic has no run to continue.

@@ -123,6 +123,7 @@ void Stage::addCommands(Commands& commands) {
     });
     commands.on<request::GoToCue>(
         [this](const auto& request) { session::goToCue(*this, request.index); });
+    commands.on<request::Pause>([this] { playback.pause(); });
     commands.on<request::Undo>([this] { diagram.undo(); });
     commands.on<request::Seek>([this](const auto& request) { run.goTo(request.step); });
 }
@@ -159,6 +160,7 @@ msg::Stage Stage::view() {
             .takesAnswers = diagram.takesAnswers(),
             .canUndo = diagram.canUndo(),
             .isPlaying = playback.isPlaying(),
+            .isMoving = playback.isAnimating(),
             .refused = std::move(refused),
             .pace = playback.speed.paceLabel(),
             .speed = playback.speed.label(),

@@ -49,6 +49,7 @@ struct Stage {
     bool takesAnswers;  // blanks can be filled in, or items marked
     bool canUndo;
     bool isPlaying;
+    bool isMoving;                     // also while a steady state keeps running under its sentence
     std::vector<std::string> refused;  // the commands that Perform would refuse now
     std::string pace;
     std::string speed;
@@ -87,6 +88,8 @@ namespace lockstep::web::request {
 
 // Any command that has an action in its row of the command table.
 struct Perform : Command, msg::Id {};
+// Stops all motion, before something covers the diagram.
+struct Pause : Command {};
 struct Undo : Command {};
 struct GoToCue : Command, msg::Index {};
 struct Seek : Command {

@@ -94,6 +94,7 @@ struct Chart {
     bool isLogarithmic;
     double from;
     double until;
+    double end;  // of the lines, which the earlier ones can outlast
     double present;
     double least;
     double most;

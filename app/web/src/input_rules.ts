@@ -6,7 +6,7 @@ const CONTROLS = 'button, a, label, summary';
 /** These create a document, a part of one or a download. Steppers and toggles can be repeated. */
 const SINGLE_CLICK_CONTROLS = `[type=submit], .compare-button, .figure-save,
     :is(dialog, .page, .figure-footer) button:not([aria-label], [aria-pressed], [aria-expanded])`;
-const ACTION_AREAS = 'main.sandbox, .lesson .stage, .what-if-panel';
+const ACTION_AREAS = 'main.sandbox, .first-scenario, .lesson .stage, .what-if-panel';
 /** A keyboard user keeps their place among a goal's controls. */
 const POINTER_AREAS = `${ACTION_AREAS}, .sandbox-bar, [aria-label=Goal] [data-controls]`;
 
@@ -90,7 +90,7 @@ function returnFocusAfterActions() {
         returnFocus(buttons);
     };
     const onChangeOrCancel = () => {
-        if (usesPointer) returnFocus(`${buttons}, select`);
+        if (usesPointer) returnFocus(`${buttons}, select, .cue-progress input`);
     };
     addEventListener('pointerdown', onPointerDown, true);
     addEventListener('keydown', onKeyDown, true);

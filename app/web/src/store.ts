@@ -206,6 +206,11 @@ export class Store {
         this.call({ ...command });
     };
 
+    /** Does a command that has an action in the command table. */
+    readonly perform = (id: string): void => {
+        this.send({ call: 'perform', id });
+    };
+
     /** Stays on the page if the platform does not save the latest work. */
     readonly exitPlatform = (): void => {
         const { platform } = this;
@@ -321,6 +326,7 @@ export class Store {
         }
         if (reply.view) this.onChange();
         if (reply.course) navigate(links.course(reply.course));
+        if (reply.lesson) navigate(links.lesson(reply.lesson));
         return reply;
     }
 

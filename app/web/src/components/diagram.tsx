@@ -3,11 +3,11 @@ import type { ComponentChildren, Ref } from 'preact';
 import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FigurePlayer } from '../../../../resources/web/figure_player.js';
 import { useOverlay } from '../history';
-import type { DiagramUpdate, Figure, Item } from '../protocol';
+import type { DiagramUpdate, Figure, Item, Panel } from '../protocol';
 import { type DiagramListener, prefersStill, useStore } from '../store';
 import { isSame } from './cached';
 import { useDiagramKeyboard } from './diagram_keyboard';
-import { DiagramPointer } from './diagram_pointer';
+import { DiagramPointer, type Hint } from './diagram_pointer';
 import { Dialog, MenuEntry } from './dialog';
 import { IconButton } from './icon';
 import { NoticeRows } from './notice';
@@ -98,15 +98,20 @@ interface DiagramProps {
     takesAnswers?: boolean;
     /** An enlarged diagram always has one. */
     hasCaption?: boolean;
+    /** Tabs appear if some of the panels do not fit. */
+    hasPanelTabs?: boolean;
     tools?: Ref<DiagramTools>;
     /** The caption, which shares a row with the diagram's buttons. */
-    children: ComponentChildren;
+    children?: ComponentChildren;
 }
 
-interface DiagramCanvasProps extends Omit<DiagramProps, 'children' | 'hasCaption' | 'tools'> {
+interface DiagramCanvasProps extends Omit<
+    DiagramProps,
+    'children' | 'hasCaption' | 'hasPanelTabs' | 'tools'
+> {
     /** Only the handlers of the first rendering are used. */
     onUpdate?: ((update: DiagramUpdate) => void) | undefined;
-    onHint?: (hint: string) => void;
+    onHint?: (hint: Hint | null) => void;
 }
 
 /** The live picture with its pointer and keyboard input. It fills its parent. */
@@ -182,12 +187,13 @@ export function Diagram({
     hasActions = false,
     takesAnswers = false,
     hasCaption = true,
+    hasPanelTabs = true,
     tools = null,
     children,
 }: DiagramProps) {
     const store = useStore();
-    const [panels, setPanels] = useState<Figure['panels']>([]);
-    const [hint, setHint] = useState('');
+    const [panels, setPanels] = useState<Panel[]>([]);
+    const [hint, setHint] = useState<Hint | null>(null);
     const [isEnlarged, setEnlarged] = useState(false);
     const [isZoomed, setZoomed] = useState(false);
     const [items, setItems] = useState<Item[] | null>(null);
@@ -217,7 +223,7 @@ export function Diagram({
     const tabbedLayout = useRef('');
     const layout = [innerWidth, innerHeight, isEnlarged, ...panels.map(({ name }) => name)].join();
     if (panels.some((panel) => !panel.isShown)) tabbedLayout.current = layout;
-    const hasTabs = tabbedLayout.current === layout;
+    const hasTabs = hasPanelTabs && tabbedLayout.current === layout;
     return (
         <div class={`diagram ${isEnlarged ? 'enlarged' : ''}`} data-zoomed={isZoomed}>
             {isEnlarged && <NoticeRows />}
@@ -241,18 +247,19 @@ export function Diagram({
                     slot={slot}
                     hasActions={hasActions}
                     takesAnswers={takesAnswers}
-                    onHint={setHint}
-                    onUpdate={({ figure }) => {
-                        if (figure)
-                            setPanels((shown) =>
-                                isSame(shown, figure.panels) ? shown : figure.panels,
-                            );
+                    onHint={(next) => {
+                        setHint((shown) => (isSame(shown, next) ? shown : next));
+                    }}
+                    onUpdate={({ panels: next }) => {
+                        if (next) setPanels((shown) => (isSame(shown, next) ? shown : next));
                     }}
                 />
             </div>
             {hint && (
                 <div class="pointer-hint">
-                    <p>{hint}</p>
+                    <p style={hint.above && { left: hint.above.x, top: hint.above.y }}>
+                        {hint.text}
+                    </p>
                 </div>
             )}
             {(hasCaption || isEnlarged) && (

@@ -7,6 +7,9 @@ import type { Store } from '../store';
 const MOUSE_SLOP = 5;
 const TOUCH_SLOP = 14;
 const LONG_PRESS_MS = 550;
+// In CSS pixels.
+const LARGEST_ITEM = 240;
+const HINT_HALF_WIDTH = 160;
 
 const isTouch = (event: MouseEvent) =>
     event instanceof PointerEvent && event.pointerType === 'touch';
@@ -47,6 +50,21 @@ export function isPointerOn(mark: SVGElement, { x, y }: MouseEvent): boolean {
     return x >= left && x <= right && y >= top && y <= bottom;
 }
 
+/** What a click or a drag would do. Without a point, it goes to the diagram's lower edge. */
+export interface Hint {
+    text: string;
+    above?: { x: number; y: number } | undefined;
+}
+
+/** The middle of an item's upper edge, unless it is as large as a link or a whole panel. */
+function topOf(picture: SVGSVGElement, item: string): Hint['above'] {
+    const box = picture.querySelector(`[data-i="${CSS.escape(item)}"]`)?.getBoundingClientRect();
+    if (!box || Math.max(box.width, box.height) > LARGEST_ITEM) return undefined;
+    const margin = Math.min(HINT_HALF_WIDTH, innerWidth / 2);
+    const x = Math.min(Math.max(box.x + box.width / 2, margin), innerWidth - margin);
+    return { x: Math.round(x), y: Math.round(box.y) };
+}
+
 export class DiagramPointer {
     private readonly listeners = new AbortController();
     private pressed: PointerEvent | null = null;
@@ -60,7 +78,7 @@ export class DiagramPointer {
         private readonly store: Store,
         private readonly picture: SVGSVGElement,
         private readonly slot: number,
-        private readonly onHint: (hint: string) => void,
+        private readonly onHint: (hint: Hint | null) => void,
         private readonly onPress: (item: string) => void,
     ) {
         const options = { signal: this.listeners.signal, passive: false };
@@ -97,11 +115,14 @@ export class DiagramPointer {
     private hover(at?: Pointer) {
         const hover = this.store.query('hover', { slot: this.slot, ...(at && { at }) });
         this.picture.style.cursor = hover?.cursor ?? '';
-        this.onHint(hover?.hint ?? '');
+        this.onHint(
+            hover?.hint ? { text: hover.hint, above: topOf(this.picture, hover.item) } : null,
+        );
     }
 
     private openMenu(event: MouseEvent) {
         this.endPress();
+        this.onHint(null);
         this.store.send({ call: 'menuAt', ...pointerAt(this.picture, event) });
     }
 
@@ -150,7 +171,7 @@ export class DiagramPointer {
             this.hover(at);
         } else if (this.store.query('move', at)) {
             clearTimeout(this.longPress);
-            this.onHint('');
+            this.onHint(null);
             const { style } = this.picture;
             if (style.cursor === 'grab' || style.cursor === 'pointer') style.cursor = 'grabbing';
         }

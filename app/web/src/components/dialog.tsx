@@ -33,10 +33,18 @@ function placeNear(dialog: HTMLElement, opener: Element | null, anchor?: DOMRect
         !anchor && control && opener?.closest('.sandbox-bar')
             ? { x: control.left - margin, y: control.bottom - margin / 2 }
             : null;
+    const row = anchor
+        ? null
+        : opener?.closest('.stage-row, .inspect-bar')?.getBoundingClientRect();
+    const above =
+        row && control
+            ? { x: control.left - margin, y: row.top - dialog.offsetHeight - 1.5 * margin }
+            : null;
     const over = covers && anchor ? { x: anchor.left - 2 * margin, y: anchor.top - margin } : null;
     const { x, y } = over ??
         beside ??
         below ??
+        above ??
         lastClick ?? { x: control?.left ?? 0, y: control?.bottom ?? 0 };
     const fit = (wanted: number, room: number) =>
         `${Math.max(margin, Math.min(wanted + margin, room - margin))}px`;

@@ -1,49 +1,76 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The narration and the playback controls below a diagram.
-import type { Command, Stage } from '../protocol';
+// The controls below a diagram, and its sentence for screen readers.
+import type { CueControls, Stage } from '../protocol';
 import { useStore } from '../store';
 import { Cached, Contained } from './cached';
 import { HistoryButton } from './command_button';
-import { IconTool, Tool, useShortcuts } from './commands';
+import { IconTool, type RunCommand, Tool, useShortcuts } from './commands';
 import { Icon, IconButton } from './icon';
 
-/** Long text is cut off until it has the focus. While the run plays, it is not read aloud. */
-export function Narration({ stage }: { stage: Stage }) {
+/** The callout is part of the picture. A screen reader speaks each paragraph when it is added. */
+export function Narration({ stage: { sentence, reason } }: { stage: Stage }) {
     return (
-        <Contained class="narration-box">
-            <div
-                class="narration"
-                style={{ '--ink': `var(--${stage.ink})` }}
-                tabIndex={0}
-                role="log"
-                aria-label="Narration"
-                aria-live={stage.isPlaying ? 'off' : 'polite'}
-                aria-atomic="true"
-            >
-                <strong>{stage.what}</strong>{' '}
-                {stage.why && (
-                    <>
-                        <span>{stage.why}</span>
-                        <i aria-hidden="true">More</i>
-                    </>
-                )}
+        <div class="narration unseen" role="log" aria-label="Narration">
+            {[sentence, reason].map((text) => text && <p key={text}>{text}</p>)}
+        </div>
+    );
+}
+
+/** Dots or a bar. An invisible slider on top of them takes all input. */
+function CueProgress({ bar: { reached, cues }, hasDots }: CueControls) {
+    const { send } = useStore();
+    const share = cues > 1 ? Math.max(0, reached - 1) / (cues - 1) : reached;
+    return (
+        <div class="cue-progress">
+            <div class={hasDots ? 'dots' : 'meter'} style={{ '--share': String(share) }}>
+                {Array.from({ length: hasDots ? cues : 0 }, (_, index) => (
+                    <i key={index} class={index < reached ? 'reached' : ''} />
+                ))}
+                <input
+                    type="range"
+                    aria-label="Progress"
+                    aria-valuetext={`${reached} of ${cues}`}
+                    min={1}
+                    max={cues}
+                    value={reached}
+                    disabled={cues === 0}
+                    onInput={(event) => {
+                        send({ call: 'goToCue', index: event.currentTarget.valueAsNumber - 1 });
+                    }}
+                />
             </div>
-        </Contained>
+        </div>
+    );
+}
+
+/** Back, the progress, Next and Play. */
+export function CueButtons({ cues, run }: { cues: CueControls; run: RunCommand }) {
+    const { nextLabel, canGoBack, canGoOn, isPlaying } = cues.bar;
+    return (
+        <Cached by={cues}>
+            <Tool id="previous" run={run} isDisabled={!canGoBack}>
+                <Icon name="back" />
+            </Tool>
+            <CueProgress {...cues} />
+            <Tool id="next" kind="primary" run={run} label={nextLabel} isDisabled={!canGoOn}>
+                <Icon name="forward" />
+            </Tool>
+            <Tool id="play" kind="quiet" run={run} label={isPlaying ? 'Pause' : undefined}>
+                <Icon name={isPlaying ? 'pause' : 'play'} />
+            </Tool>
+        </Cached>
+    );
+}
+
+/** Gives the keys of the commands that need only the simulation, while `isActive` holds. */
+export function usePlaybackShortcuts(isActive = () => true): void {
+    const store = useStore();
+    useShortcuts((id) =>
+        store.command(id).hasAction && isActive() ? store.perform.bind(null, id) : undefined,
     );
 }
 
 export const PACE_HELP = 'Guided pauses at milestones. Steady runs the clock evenly.';
-
-/** The requests behind the command table's ids, in lessons and in the sandbox. */
-export const playbackRequests: Record<string, Command> = {
-    play: { call: 'play' },
-    step: { call: 'step' },
-    back: { call: 'stepBack' },
-    start: { call: 'seek', step: 0 },
-    faster: { call: 'faster' },
-    slower: { call: 'slower' },
-    pace: { call: 'pace' },
-};
 
 export const positionOf = (stage: Stage) => `Step ${stage.step} · ${stage.time}`;
 
@@ -64,16 +91,11 @@ export function StepSlider({ stage }: { stage: Stage }) {
     );
 }
 
-/** A lesson's controls, which have less room than the sandbox's footer. */
+/** The controls for a lesson's goal, in which the learner moves by step. */
 export function Transport({ stage }: { stage: Stage }) {
     const store = useStore();
-    const { send } = store;
-    const workOf = (id: string) => {
-        const request = playbackRequests[id];
-        return request && send.bind(null, request);
-    };
-    const run = (id: string) => workOf(id)?.();
-    useShortcuts(workOf);
+    const run = store.perform;
+    usePlaybackShortcuts();
     return (
         <div class="transport" role="group" aria-label="Playback">
             <Cached by={[stage.step === 0, stage.isPlaying, stage.canUndo]}>
@@ -82,7 +104,9 @@ export function Transport({ stage }: { stage: Stage }) {
                 <IconButton
                     icon={stage.isPlaying ? 'pause' : 'play'}
                     label={stage.isPlaying ? 'Pause' : store.command('play').button}
-                    onClick={() => run('play')}
+                    onClick={() => {
+                        run('play');
+                    }}
                 />
                 <Tool id="step" kind="accent" run={run}>
                     <Icon name="forward" />
@@ -110,7 +134,7 @@ export function Transport({ stage }: { stage: Stage }) {
                         class="pace"
                         title={PACE_HELP}
                         onClick={() => {
-                            send({ call: 'pace' });
+                            run('pace');
                         }}
                     >
                         <span aria-live="polite">

@@ -263,7 +263,7 @@ export function LessonPage({ page: wholePage, skill, note }: PageProps) {
                 {stage && (
                     <section class="stage" aria-label="Simulation">
                         <Diagram hasActions={isInteractive} takesAnswers={stage.takesAnswers}>
-                            <Narration stage={stage} />
+                            <p class="grow small">{page.chartResult}</p>
                             <span class="narrow-only">
                                 <IconButton
                                     icon={isFolded ? 'down' : 'up'}
@@ -283,6 +283,7 @@ export function LessonPage({ page: wholePage, skill, note }: PageProps) {
                                 />
                             )}
                         </Diagram>
+                        <Narration stage={stage} />
                         {isInteractive && !isComparing && <Transport stage={stage} />}
                     </section>
                 )}

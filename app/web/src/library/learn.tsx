@@ -11,7 +11,7 @@ import { OpenRunButton } from '../sandbox/run_file';
 import { useStore } from '../store';
 import { SetCard } from '../study/set_rows';
 import { ActionButton, SkillList } from '../study/skills';
-import { Tour } from './tour';
+import { FirstScenario } from './first_scenario';
 
 export function LessonList({ lessons, weak = [] }: { lessons: LessonCard[]; weak?: string[] }) {
     const isDone = ({ id, share }: LessonCard) => share === 1 && !weak.includes(id);
@@ -153,12 +153,12 @@ export function LearnPage() {
         () => store.query('overview', { isPackage: store.platform !== null }),
         [store, store.revision],
     );
-    const hasTour = !store.isCourseSite && next?.isBeginning && recent.length === 0;
+    const hasScenario = !store.isCourseSite && next?.isBeginning && recent.length === 0;
     return (
         <>
             <Header title="Learn" />
             <main class="page">
-                <div class={hasTour ? 'welcome with-tour' : 'welcome'}>
+                <div class={hasScenario ? 'welcome with-scenario' : 'welcome'}>
                     <div>
                         <Title>Learn distributed systems, one step at a time</Title>
                         <p class="lead">Predict what happens, then watch the real algorithm run.</p>
@@ -166,7 +166,7 @@ export function LearnPage() {
                             <a href={links.newExam('')}>Practice for an exam…</a>
                         </p>
                     </div>
-                    {hasTour && <Tour />}
+                    {hasScenario && <FirstScenario />}
                     <div class="callouts">
                         {unfinished && <SetCard row={unfinished} isPrimary />}
                         {next && <Continue next={next} />}

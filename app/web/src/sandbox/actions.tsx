@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The one-click actions beside the diagram, "Break a rule", and More.
-import { useRef, useState } from 'preact/hooks';
+// The one-click actions, "Break a rule", and More.
+import { useState } from 'preact/hooks';
 import { Icon } from '../components/icon';
 import { type Entry, Menu } from '../components/menu';
 import type { ActionButton, SandboxView } from '../protocol';
@@ -18,61 +18,71 @@ export const actionEntries = (store: Store, actions: ActionButton[]): Entry[] =>
         },
     }));
 
-interface ActionsProps {
+const MAX_MAIN_ACTIONS = 3;
+
+/** The engine lists them first. */
+export const mainActions = ({ actions }: SandboxView) =>
+    actions.filter(({ isMain }) => isMain).slice(0, MAX_MAIN_ACTIONS);
+
+export function moreEntries(store: Store, view: SandboxView, offersSavedRuns: boolean): Entry[] {
+    const entries = actionEntries(store, view.actions.slice(mainActions(view).length));
+    const run = earlierRuns(store, view, offersSavedRuns).restorePrevious;
+    return run ? [{ label: store.command('bringBack').label, run }, ...entries] : entries;
+}
+
+export const hasFlaws = ({ flaws }: SandboxView) => flaws.list.length > 0 || flaws.canSearch;
+
+export function MenuButton(props: { label: string; kind?: string; onClick: () => void }) {
+    return (
+        <button type="button" class={props.kind} aria-haspopup="dialog" onClick={props.onClick}>
+            {props.label}
+            <Icon name="down" />
+        </button>
+    );
+}
+
+export function MainActions({ view }: { view: SandboxView }) {
+    const { flaws } = view;
+    const store = useStore();
+    const [showsFlaws, showFlaws] = useState(false);
+    return (
+        <>
+            {actionEntries(store, mainActions(view)).map(({ label, detail, run }, index) => (
+                <button type="button" key={index} class="main-action" title={detail} onClick={run}>
+                    {label}
+                </button>
+            ))}
+            {hasFlaws(view) && (
+                <MenuButton
+                    label={flaws.label}
+                    kind={flaws.list.some((flaw) => flaw.isOn) ? 'wrong' : ''}
+                    onClick={showFlaws.bind(null, true)}
+                />
+            )}
+            {showsFlaws && <FlawsDialog flaws={flaws} onClose={showFlaws.bind(null, false)} />}
+        </>
+    );
+}
+
+interface MoreActionsProps {
     view: SandboxView;
     /** False where following a link would leave an embedded page or a presentation. */
     offersSavedRuns?: boolean;
 }
 
-export function Actions({ view, offersSavedRuns = false }: ActionsProps) {
-    const { actions, flaws } = view;
+export function MoreActions({ view, offersSavedRuns = false }: MoreActionsProps) {
     const store = useStore();
-    const [opened, setOpened] = useState<'more' | 'flaws' | null>(null);
-    const more = useRef<HTMLButtonElement>(null);
-    const open = (dialog: typeof opened) => () => {
-        setOpened(dialog);
-    };
-    // The main actions come first. More starts with those that a small screen has no room for.
-    const moreEntries = () => {
-        const buttons = more.current?.parentElement?.querySelectorAll('.main-action') ?? [];
-        const visible = [...buttons].filter((button) => button.clientWidth > 0);
-        const entries = actionEntries(store, actions.slice(visible.length));
-        const run = earlierRuns(store, view, offersSavedRuns).restorePrevious;
-        if (run) entries.unshift({ label: store.command('bringBack').label, run });
-        return entries;
-    };
+    const [isOpen, setOpen] = useState(false);
     return (
         <>
-            {actionEntries(
-                store,
-                actions.filter(({ isMain }) => isMain),
-            ).map(({ label, detail, run }, index) => (
-                <button type="button" key={index} class="main-action" title={detail} onClick={run}>
-                    {label}
-                </button>
-            ))}
-            {(flaws.list.length > 0 || flaws.canSearch) && (
-                <button
-                    type="button"
-                    class={flaws.list.some((flaw) => flaw.isOn) ? 'wrong' : ''}
-                    aria-haspopup="dialog"
-                    onClick={open('flaws')}
-                >
-                    {flaws.label}
-                </button>
-            )}
-            <button type="button" ref={more} aria-haspopup="dialog" onClick={open('more')}>
-                More
-                <Icon name="down" />
-            </button>
-            {opened === 'more' && (
+            <MenuButton label="More" onClick={setOpen.bind(null, true)} />
+            {isOpen && (
                 <Menu
                     title={store.command('actions').label}
-                    entries={moreEntries()}
-                    onClose={open(null)}
+                    entries={moreEntries(store, view, offersSavedRuns)}
+                    onClose={setOpen.bind(null, false)}
                 />
             )}
-            {opened === 'flaws' && <FlawsDialog flaws={flaws} onClose={open(null)} />}
         </>
     );
 }

@@ -44,7 +44,7 @@ function Lines({ chart }: { chart: Chart }) {
     const y = (value: number) =>
         plot.bottom - ((plot.bottom - plot.top) * (value - least)) / (most - least || 1);
     // Over time, a value holds until the next point.
-    const pathOf = (points: [number, number][]) =>
+    const pathOf = (points: [number, number][], end: number) =>
         points
             .map(([at, value], i) =>
                 i === 0
@@ -53,7 +53,7 @@ function Lines({ chart }: { chart: Chart }) {
                       ? `L${x(at)} ${y(value)}`
                       : `H${x(at)}V${y(value)}`,
             )
-            .join('') + (chart.across || points.length === 0 ? '' : `H${plot.right}`);
+            .join('') + (chart.across || points.length === 0 ? '' : `H${end}`);
     const inSeconds = !chart.across && until >= 5000;
     const bands = new Map(chart.bands.map(({ name, ink }) => [name, ink]));
     return (
@@ -94,6 +94,14 @@ function Lines({ chart }: { chart: Chart }) {
                 <text x={(plot.left + plot.right) / 2} y={plot.bottom + 30} text-anchor="middle">
                     {chart.across || (inSeconds ? 'Time (s)' : 'Time (ms)')}
                 </text>
+                {chart.earlier.map(({ ink, points }, index) => (
+                    <path
+                        key={index}
+                        class="line earlier"
+                        d={pathOf(points, x(points.at(-1)?.[0] ?? from))}
+                        style={{ stroke: color(ink) }}
+                    />
+                ))}
                 {chart.lines.map(({ ink, points, isDots }, index) => (
                     <path
                         key={index}
@@ -101,7 +109,7 @@ function Lines({ chart }: { chart: Chart }) {
                         d={
                             isDots
                                 ? points.map(([at, value]) => `M${x(at)} ${y(value)}h0`).join('')
-                                : pathOf(points)
+                                : pathOf(points, x(chart.end))
                         }
                         stroke-dasharray={isDots ? '' : dashOf(index)}
                         style={{ stroke: color(ink) }}
@@ -125,6 +133,7 @@ function Lines({ chart }: { chart: Chart }) {
                         {name} {chart.present >= from && !isDots && <strong>{format(now)}</strong>}
                     </li>
                 ))}
+                {chart.earlier.length > 0 && <li class="muted">Faint: before your change</li>}
                 {[...bands].map(([name, ink]) => (
                     <li key={name}>
                         <i style={{ background: color(ink) }} />

@@ -5,7 +5,6 @@ import { keyLabels } from '../components/commands';
 import type { DiagramTools } from '../components/diagram';
 import type { Entry } from '../components/menu';
 import { themes } from '../components/shell';
-import { playbackRequests } from '../components/transport';
 import type { Command, SandboxView, Tab } from '../protocol';
 import { links, navigate } from '../routes';
 import type { Store, Teaching } from '../store';
@@ -22,7 +21,7 @@ export interface CommandHost {
     diagram: RefObject<DiagramTools>;
     open: (dialog: string) => void;
     showTab: (tab: Tab) => void;
-    toggleSidePanel: () => void;
+    toggleInspect: () => void;
     compare: () => void;
     withTeaching: (work: (teaching: Teaching) => unknown) => void;
 }
@@ -38,16 +37,14 @@ function simulationBindings({ store, view, isEmbedded, diagram }: CommandHost): 
         },
         isDisabled: !isEnabled,
     });
-    const playback = Object.entries(playbackRequests).map(
-        ([id, request]) => [id, sends(request)] as const,
-    );
+    const playback = store.commandTable.commands
+        .filter(({ hasAction }) => hasAction)
+        .map(
+            ({ id }) => [id, sends({ call: 'perform', id }, !stage.refused.includes(id))] as const,
+        );
     const { recent, restorePrevious } = earlierRuns(store, view, !isEmbedded);
     return {
         ...Object.fromEntries(playback),
-        next: sends({ call: 'nextMilestone' }),
-        previous: sends({ call: 'previousMilestone' }, stage.step > 0),
-        end: sends({ call: 'seek', step: stage.steps }, stage.step < stage.steps),
-        why: sends({ call: 'explain' }, stage.canExplain),
         undo: sends({ call: 'undo' }, stage.canUndo),
         redo: sends({ call: 'redo' }, setUp?.canRedo ?? false),
         setUp: view.canSetUp && sends({ call: setUp ? 'switchToRun' : 'openSetUp' }),
@@ -96,14 +93,14 @@ export function generalBindings(store: Store): Bindings {
     };
 }
 
-function viewBindings({ store, view, diagram, showTab, toggleSidePanel }: CommandHost): Bindings {
+function viewBindings({ store, view, diagram, showTab, toggleInspect }: CommandHost): Bindings {
     const shows = (tab: Tab) => ({
         run: () => {
             showTab(tab);
         },
     });
     return {
-        right: { run: toggleSidePanel },
+        right: { run: toggleInspect },
         rules: view.hasRules && shows('rules'),
         protocol: view.hasRules && shows('allRules'),
         charts: view.hasCharts && shows('charts'),

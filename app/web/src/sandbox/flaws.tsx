@@ -117,6 +117,8 @@ export function FlawsDialog({
                             type="checkbox"
                             checked={isOn}
                             onChange={() => {
+                                // The diagram answers the change, so the dialog gets out of its way.
+                                onClose();
                                 store.send({ call: 'flaw', index });
                             }}
                         />

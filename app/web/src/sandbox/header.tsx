@@ -1,25 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sandbox's navigation row.
 import { Cached } from '../components/cached';
-import { IconTool, type RunCommand, Tool } from '../components/commands';
+import { type RunCommand, Tool } from '../components/commands';
 import { Icon, IconButton } from '../components/icon';
 import { absolute, links } from '../routes';
 import type { CommandHost } from './commands';
 import { ModeSwitch } from './set_up';
 
-export function SandboxHeader({ host, run }: { host: CommandHost; run: RunCommand }) {
+interface HeaderProps {
+    host: CommandHost;
+    run: RunCommand;
+    isInspecting: boolean;
+}
+
+export function SandboxHeader({ host, run, isInspecting }: HeaderProps) {
     const { store, view, isEmbedded } = host;
     const { title, status, canSetUp } = view;
     const isSetUp = view.setUp !== undefined;
-    const name = view.fileName || (view.scenarios[view.scenario ?? -1]?.name ?? 'Custom run');
-    const showsUndo = view.stage.canUndo && !view.isUnchanged && !view.isAsOpened && !isSetUp;
+    const name = view.fileName || view.cues.bar.run;
+    const showsAll = isInspecting || isSetUp;
     const fullLink = isEmbedded && absolute(location.hash.replace('embed/', ''));
     const opens = (dialog: string) => () => {
         host.open(dialog);
     };
     return (
-        <Cached by={[title, name, status, canSetUp, isSetUp, showsUndo, fullLink, store.revision]}>
-            <header class="bar sandbox-bar">
+        <Cached by={[title, name, status, canSetUp, isSetUp, showsAll, fullLink, store.revision]}>
+            <header class="bar sandbox-bar stage-bar">
                 {!isEmbedded && (
                     <a class="button square" href={links.learn} title={store.command('home').label}>
                         <Icon name="home" />
@@ -37,17 +43,18 @@ export function SandboxHeader({ host, run }: { host: CommandHost; run: RunComman
                     </span>
                     <Icon name="down" />
                 </button>
-                <ModeSwitch
-                    current={isSetUp ? 'setUp' : 'run'}
-                    canSetUp={canSetUp}
-                    canCompare={store.canTeach && !isEmbedded}
-                    onChoose={(mode) => {
-                        run(mode === 'compare' ? mode : 'setUp');
-                    }}
-                />
+                {showsAll && (
+                    <ModeSwitch
+                        current={isSetUp ? 'setUp' : 'run'}
+                        canSetUp={canSetUp}
+                        canCompare={store.canTeach && !isEmbedded}
+                        onChoose={(mode) => {
+                            run(mode === 'compare' ? mode : 'setUp');
+                        }}
+                    />
+                )}
                 <div class="bar-middle">
-                    {showsUndo && <IconTool id="undo" icon="undo" run={run} />}
-                    {status.isViolated && (
+                    {showsAll && status.isViolated && (
                         <button
                             type="button"
                             class="status wrong"
@@ -64,6 +71,7 @@ export function SandboxHeader({ host, run }: { host: CommandHost; run: RunComman
                         </button>
                     )}
                 </div>
+                {showsAll && <IconButton icon="menu" label="Menu" onClick={opens('mainMenu')} />}
                 {fullLink ? (
                     <a href={fullLink} target="_blank" rel="noopener">
                         Open in Lockstep
@@ -79,11 +87,11 @@ export function SandboxHeader({ host, run }: { host: CommandHost; run: RunComman
                                 Back to figure
                             </button>
                         ) : (
-                            store.canTeach && <Tool id="present" kind="accent" run={run} />
+                            store.canTeach && <Tool id="present" kind="bar-link" run={run} />
                         )}
                         <button
                             type="button"
-                            class="export-button"
+                            class="export-button bar-link"
                             aria-haspopup="dialog"
                             onClick={opens('exportMenu')}
                         >
@@ -92,7 +100,16 @@ export function SandboxHeader({ host, run }: { host: CommandHost; run: RunComman
                         </button>
                     </>
                 )}
-                <IconButton icon="menu" label="Menu" onClick={opens('mainMenu')} />
+                {!isSetUp && (
+                    <button
+                        type="button"
+                        class="bar-link"
+                        aria-pressed={isInspecting}
+                        onClick={run.bind(null, 'right')}
+                    >
+                        {store.command('right').label}
+                    </button>
+                )}
             </header>
         </Cached>
     );

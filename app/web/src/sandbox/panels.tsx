@@ -152,7 +152,7 @@ export function SidePanel({ view, isOpen, onOpenChange, children }: SidePanelPro
                         <Rules
                             rules={view.rules}
                             showsAll={view.tab === 'allRules'}
-                            isPlaying={view.stage.isPlaying}
+                            isPlaying={view.stage.isMoving}
                         />
                     )}
                     {view.settings && <SettingsPanel settings={view.settings} />}

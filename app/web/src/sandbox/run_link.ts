@@ -20,7 +20,7 @@ const scriptOfRun = (store: Store) => store.query('script', { ignoresDraft: true
 export const isChanged = (view: SandboxView) => !view.isUnchanged && !view.isAsOpened;
 
 const linkToRun = async (view: SandboxView, script: string) =>
-    view.isUnchanged && view.stage.step === 0 ? linkToScenario(view) : runLink(script);
+    view.isUnchanged && !view.cues.bar.canGoBack ? linkToScenario(view) : runLink(script);
 
 export const linkTo = (view: SandboxView, store: Store) =>
     view.setUp ? runLink(store.query('script', {}), SET_UP) : linkToRun(view, scriptOfRun(store));
@@ -97,7 +97,7 @@ class RunAutosave {
         if (view.isUnchanged && !view.setUp && !/\/(run|saved)\//.test(entryLink())) return;
         const edits = `${view.runId} ${view.edits} ${!view.setUp}`;
         const position = `${view.branch} ${view.stage.step}`;
-        const isMoving = view.stage.isPlaying && !isLeaving;
+        const isMoving = view.stage.isMoving && !isLeaving;
         if (this.slowRun?.edits === edits && (isMoving || this.slowRun.position === position))
             return;
 

@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import { cloneElement, type VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Cached } from '../components/cached';
 import { useShortcuts } from '../components/commands';
 import { Diagram, type DiagramTools } from '../components/diagram';
 import { NoticeRows, useWarning } from '../components/notice';
 import { Narration } from '../components/transport';
 import { useOverlay } from '../history';
 import type { SandboxView } from '../protocol';
+import { readPreference, writePreference } from '../storage';
 import { useStore } from '../store';
 import { LOADING_TEACHING, messageOf } from '../teaching_loader';
-import { Actions } from './actions';
 import { bindCommands, type CommandHost } from './commands';
 import { SandboxDialog } from './dialogs';
-import { SandboxFooter } from './footer';
 import { SandboxHeader } from './header';
+import { InspectBar } from './inspect_bar';
 import { SidePanel } from './panels';
 import { isChanged, useRunAutosave } from './run_link';
 import { SetUpFooter, SetUpTools } from './set_up';
 import { QuickSettings } from './settings';
 import { DownloadButton } from './share';
+import { StageRow } from './stage_row';
 
 /** Loads the teaching tools. Only the latest request runs, and only if the sandbox is still open. */
 function useTeaching(): CommandHost['withTeaching'] {
@@ -28,8 +28,7 @@ function useTeaching(): CommandHost['withTeaching'] {
     useLayoutEffect(() => () => (wanted.current = null), []);
     return (work) => {
         wanted.current = work;
-        if (store.view.kind === 'sandbox' && store.view.stage.isPlaying)
-            store.send({ call: 'play' });
+        if (store.view.kind === 'sandbox') store.send({ call: 'pause' });
         if (!store.teaching) store.tell(LOADING_TEACHING);
         store
             .loadTeachingForScreen()
@@ -76,11 +75,28 @@ function useIsSheet(isOpen: boolean): boolean {
     return isOpen && isSheet;
 }
 
+/** Whether Inspect is open, which is remembered for later visits. */
+function useInspect(): [boolean, (isOpen: boolean) => void] {
+    const { send } = useStore();
+    const [isOpen, setOpen] = useState(() => readPreference('inspect') === 'open');
+    useLayoutEffect(() => {
+        send({ call: 'inspect', isOpen });
+    }, [send, isOpen]);
+    return [
+        isOpen,
+        (opens) => {
+            writePreference('inspect', opens ? 'open' : 'closed');
+            setOpen(opens);
+        },
+    ];
+}
+
 export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbedded: boolean }) {
     const store = useStore();
     const [dialog, open] = useState('');
+    const [isInspecting, setInspecting] = useInspect();
     // A small screen shows only the tabs until the panel is opened.
-    const [panel, setPanel] = useState<'default' | 'open' | 'hidden'>('default');
+    const [isPanelOpen, setPanelOpen] = useState(false);
     const diagram = useRef<DiagramTools>(null);
     // The Compare mode covers the sandbox, which stays exactly as it is.
     const [comparison, setComparison] = useState<VNode | null>(null);
@@ -104,12 +120,14 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
             });
         },
         showTab: (name) => {
-            setPanel('open');
+            setInspecting(true);
+            setPanelOpen(true);
             store.send({ call: 'tab', name });
             setTimeout(() => document.getElementById('panel')?.focus());
         },
-        toggleSidePanel: () => {
-            setPanel((state) => (state === 'hidden' ? 'open' : 'hidden'));
+        toggleInspect: () => {
+            setInspecting(!isInspecting);
+            setPanelOpen(false);
         },
     };
     const workOf = (id: string) => {
@@ -120,49 +138,48 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
     };
     const run = (id: string) => workOf(id)?.();
     useShortcuts(workOf);
-    const isSheet = useIsSheet(panel === 'open' && !view.setUp && !comparison);
-    useOverlay(setPanel.bind(null, 'default'), isSheet);
+    const isSheet = useIsSheet(isPanelOpen && !view.setUp && !comparison);
+    useOverlay(setPanelOpen.bind(null, false), isSheet);
 
     // Preact would skip the same element.
     if (comparison) return cloneElement(comparison);
     const { setUp } = view;
     return (
         <div class="screen sandbox-screen">
-            <SandboxHeader host={host} run={run} />
-            <main class={setUp ? 'sandbox set-up' : `sandbox running panel-${panel}`}>
+            <SandboxHeader host={host} run={run} isInspecting={isInspecting} />
+            <main
+                class={
+                    setUp ? 'sandbox set-up' : `sandbox running ${isPanelOpen ? 'panel-open' : ''}`
+                }
+            >
                 <h1 class="unseen">{view.title} sandbox</h1>
-                <Cached by={[view.actions, view.flaws, view.hasPreviousRun, setUp]}>
+                {setUp && (
                     <div class="actions" role="group" aria-label="Actions">
-                        {setUp ? (
-                            <SetUpTools setUp={setUp} />
-                        ) : (
-                            <Actions view={view} offersSavedRuns={!isEmbedded} />
-                        )}
+                        <SetUpTools setUp={setUp} />
                     </div>
-                </Cached>
+                )}
                 <section class="stage" aria-label="Simulation">
                     <Banners view={view} isEmbedded={isEmbedded} />
-                    <Diagram hasActions tools={diagram} hasCaption={!!setUp}>
-                        {setUp ? (
-                            <p class="muted small grow">{setUp.hint}</p>
-                        ) : (
-                            <Narration stage={view.stage} />
-                        )}
+                    <Diagram
+                        hasActions
+                        tools={diagram}
+                        hasCaption={!!setUp}
+                        hasPanelTabs={isInspecting}
+                    >
+                        <p class="muted small grow">{setUp?.hint}</p>
                     </Diagram>
+                    <Narration stage={view.stage} />
                     {setUp && <SetUpFooter setUp={setUp} />}
                 </section>
-                {!setUp && <SandboxFooter view={view} run={run} />}
-                {!setUp && panel !== 'hidden' && (
-                    <SidePanel
-                        view={view}
-                        isOpen={panel === 'open'}
-                        onOpenChange={(isOpen) => {
-                            setPanel(isOpen ? 'open' : 'default');
-                        }}
-                    >
-                        {!view.settings && <QuickSettings settings={view.quickSettings} />}
-                    </SidePanel>
+                {!setUp && isInspecting && (
+                    <>
+                        <SidePanel view={view} isOpen={isPanelOpen} onOpenChange={setPanelOpen}>
+                            {!view.settings && <QuickSettings settings={view.quickSettings} />}
+                        </SidePanel>
+                        <InspectBar view={view} run={run} offersSavedRuns={!isEmbedded} />
+                    </>
                 )}
+                {!setUp && <StageRow host={host} run={run} />}
             </main>
             {dialog && <SandboxDialog key={dialog} id={dialog} host={host} />}
         </div>

@@ -62,7 +62,9 @@ function useClicker(session: CompareSession, isPresenting: boolean) {
             event.stopPropagation();
             if (event.repeat) return;
             const isForward = command.id === 'forward' || command.id === 'enter';
-            session.sends(isForward ? { call: 'play' } : { call: 'seekLanes', position: 0 })();
+            session.sends(
+                isForward ? { call: 'perform', id: 'play' } : { call: 'seekLanes', position: 0 },
+            )();
         };
         addEventListener('keydown', onKeyDown, true);
         return () => {

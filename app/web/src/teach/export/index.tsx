@@ -11,7 +11,7 @@ let closeOpenDialog: (() => void) | undefined;
 /** Opens the export dialog on top of the current screen. */
 export function openExport(store: Store, source: Source, format?: 'pptx' | 'pdf'): void {
     closeOpenDialog?.();
-    if (store.view.kind === 'sandbox' && store.view.stage.isPlaying) store.send({ call: 'play' });
+    if (store.view.kind === 'sandbox') store.send({ call: 'pause' });
     const names = store.query('beginExport', { source, ...(format && { format }) });
     if ('error' in names) {
         store.complain(names.error);

@@ -55,7 +55,7 @@ function Toolbar({ show, run, onExit }: ControlProps & { onExit: () => void }) {
     const isVoting = votingOn === slideVersion;
     useOverlay(setVotingOn.bind(null, null), isVoting && !!votes);
     return (
-        <div class={`present-dock ${show.view.isLive ? 'above-headline' : ''}`}>
+        <div class="present-dock">
             {votes && isVoting && <VoteEntry votes={votes} />}
             <div class="present-tools" role="group" aria-label="Presentation">
                 <CommonTools show={show} run={run} />

@@ -6,7 +6,7 @@ import { Icon, IconButton, type IconName } from '../../components/icon';
 import { useOverlay } from '../../history';
 import type { SandboxUpdate, SandboxView } from '../../protocol';
 import { SidePanel } from '../../sandbox/panels';
-import { Actions } from '../../sandbox/actions';
+import { MainActions, MoreActions } from '../../sandbox/actions';
 import { completeView, useStore } from '../../store';
 import type { Run } from './keys';
 import type { Show, Votes } from './protocol';
@@ -134,7 +134,8 @@ export function WhatIfPanel({ sandbox, run }: { sandbox: SandboxUpdate; run: Run
                 <IconTool id="whatIf" icon="cross" label="Close the panel" run={run} />
             </div>
             <div class="actions" role="group" aria-label="Actions">
-                <Actions view={view} />
+                <MainActions view={view} />
+                <MoreActions view={view} />
                 {sandbox.canSetUp && <Tool id="setUp" label="Set up" run={run} />}
             </div>
             {sandbox.status.isViolated && <p class="bad small">{sandbox.status.text}</p>}

@@ -128,7 +128,10 @@ export function Slide({ show, onUpdate }: SlideProps) {
                     }}
                 >
                     <SlidePicture picture={page} view={view} />
-                    <p class="unseen slide-text" aria-live={view.isPlaying ? 'off' : 'polite'}>
+                    <p
+                        class="unseen slide-text"
+                        aria-live={view.isPlaying && !view.isLive ? 'off' : 'polite'}
+                    >
                         {view.text}
                     </p>
                     <div

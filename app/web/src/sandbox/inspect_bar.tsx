@@ -1,48 +1,39 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The headline, the playback controls and the timeline.
+// What Inspect adds below the diagram: single steps, the other actions, the timeline and the speed.
 import { Cached } from '../components/cached';
 import { IconTool, type RunCommand, Tool } from '../components/commands';
 import { Icon } from '../components/icon';
-import { Narration, PACE_HELP } from '../components/transport';
+import { PACE_HELP } from '../components/transport';
 import type { SandboxView } from '../protocol';
 import { useStore } from '../store';
+import { MoreActions } from './actions';
 import { Timeline } from './timeline';
 
-export function SandboxFooter({ view, run }: { view: SandboxView; run: RunCommand }) {
+interface InspectBarProps {
+    view: SandboxView;
+    run: RunCommand;
+    offersSavedRuns: boolean;
+}
+
+export function InspectBar({ view, run, offersSavedRuns }: InspectBarProps) {
     const { send } = useStore();
     const { stage, speeds } = view;
     return (
-        <section class="sandbox-footer" aria-label="Playback">
-            <div class="headline">
-                <Narration stage={stage} />
-                <Cached by={stage.canExplain}>
-                    <Tool id="why" kind="why link" run={run} isDisabled={!stage.canExplain} />
-                    <span class="touch-tools">
-                        <IconTool id="items" icon="pointer" run={run} />
-                        <IconTool id="enlarge" icon="enlarge" run={run} />
-                    </span>
-                </Cached>
-            </div>
-            <Cached by={[stage.step === 0, stage.isPlaying, stage.canUndo]}>
-                <div class="play-buttons">
+        <section class="inspect-bar" aria-label="Steps">
+            <Cached by={[stage.step === 0, stage.canUndo, view.actions, view.hasPreviousRun]}>
+                <div class="step-buttons">
                     <Tool id="back" run={run} isDisabled={stage.step === 0}>
                         <Icon name="back" />
-                    </Tool>
-                    <Tool
-                        id="play"
-                        kind="primary"
-                        run={run}
-                        label={stage.isPlaying ? 'Pause' : undefined}
-                    >
-                        <Icon name={stage.isPlaying ? 'pause' : 'play'} />
                     </Tool>
                     <Tool id="step" run={run}>
                         <Icon name="forward" />
                     </Tool>
-                    <Tool id="next" run={run}>
-                        <Icon name="diamond" />
-                    </Tool>
                     <IconTool id="undo" icon="undo" run={run} isDisabled={!stage.canUndo} />
+                    <MoreActions view={view} offersSavedRuns={offersSavedRuns} />
+                    <span class="touch-tools">
+                        <IconTool id="items" icon="pointer" run={run} />
+                        <IconTool id="enlarge" icon="enlarge" run={run} />
+                    </span>
                 </div>
             </Cached>
             <Timeline stage={stage} track={view.track} />
