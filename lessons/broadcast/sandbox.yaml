@@ -11,12 +11,12 @@ scenarios:
       topic broadcast
       servers A B C
       protocol sequencer
-      note "Messages can arrive in any order, but all nodes must deliver them (pass them to the application) in one order. A, the sequencer, chooses it." auto
+      note "Messages can arrive in any order, but every node must **deliver** them to its application in the same order. A is the **sequencer**." at A why "Replicas stay identical only if they apply updates in one order. The sequencer chooses that order by numbering the messages." auto
       broadcast B
       broadcast C
       run until messages = none
       expect count(*.delivered = m1 m2) = 3
-      note "C had m2 before m1, but every node delivered in the sequencer's order."  # TRY Crash the sequencer, A, and then broadcast another message.
+      note "C had m2 before m1, but every node delivered in the sequencer's order. This is **total order broadcast**." at C try "crash A, then broadcast" "crash A" "broadcast B" why "A node holds a message back until it knows its number and has delivered all lower numbers."
   - name: The sender crashes
     id: the-sender-crashes
     description: A crashes after sending its message only to B. B relays the message, so C still delivers it.
@@ -28,13 +28,13 @@ scenarios:
       topic broadcast
       servers A B C
       protocol relay
-      note "A crashes after sending its message only to B. B relays the message, so C still delivers it." auto
+      note "A sender can crash in the middle of a broadcast. The surviving nodes must still all deliver its message, or none of them." at A why "A broadcast is a separate message to each node, so some copies can arrive while others are lost." auto
       broadcast A
       drop data A->C
       crash A
       run until C.delivered = m1
       expect agreement = yes
-      note "C never heard from A, but it delivered m1 because B relayed it."  # TRY Step back to “B relays m1”, and crash B while it is sending.
+      note "C never heard from A, but it delivered m1 because B relayed it. This is **reliable broadcast**." at C why "Every node relays a message when it first arrives, so one surviving copy is enough."
   - name: Causal order without total order
     id: causal-order-without-total-order
     description: A's m3 and B's m2 both follow m1, as in Kleppmann's notes. They are concurrent, so A and B deliver them in different orders. C holds them back until m1 arrives.
@@ -47,7 +47,7 @@ scenarios:
       servers A B C
       protocol causal
       reorder on
-      note "A's m3 and B's m2 both follow m1, as in Kleppmann's notes. They are concurrent, so A and B deliver them in different orders. C holds them back until m1 arrives." auto
+      note "A reply must never be delivered before the message that it answers, even if it arrives first. This is **causal order**." at C why "Each message lists what its sender had delivered, so a receiver can tell what is missing. The example is from Kleppmann's lecture notes." auto
       broadcast A
       delay data A->C 60 ms
       deliver data A->B
@@ -56,7 +56,7 @@ scenarios:
       broadcast A
       run until C.deliveries = 3
       expect causal = yes and total = no
-      note "Every node delivered m1 first, but they disagree on the order of m2 and m3."  # TRY Open the scenario “Sequencer” to see how nodes can agree on a single order.
+      note "Every node delivered m1 first, but they disagree on the order of m2 and m3. Causal order is weaker than total order." at delivered/B why "m2 and m3 are concurrent: neither sender had seen the other's message. Causal order allows either to go first."
   - name: Total order with Lamport timestamps
     id: total-order-with-lamport-timestamps
     description: Both messages have time 1, so node IDs break the tie. Each node waits to hear from both of the others.
@@ -68,12 +68,12 @@ scenarios:
       topic broadcast
       servers A B C
       protocol lamport
-      note "Both messages have time 1, so node IDs break the tie. Each node waits to hear from both of the others." auto
+      note "These nodes must agree on one order without a sequencer. Each stamps its messages with a counter, its **Lamport clock**." at A why "A node delivers the message with the lowest timestamp once it has heard an equal or later time from every other node." auto
       broadcast A
       broadcast C
       run until count(*.deliveries = 2) = 3
       expect count(*.delivered = m1 m2) = 3
-      note "Every node delivered m1 before m2, because timestamp 1.A is less than 1.C."  # TRY Crash B, and then broadcast another message.
+      note "Every node delivered m1 before m2. Both have Lamport time 1, so the senders' IDs broke the tie." at delivered/A try "crash B, then broadcast" "crash B" "broadcast A" why "Timestamp 1.A is less than 1.C, and every node compares timestamps in the same way."
   - name: Total order with ISIS
     id: total-order-with-isis
     description: Every node proposes a priority for each message, and the sender picks the highest. Watch the queues change order.
@@ -87,13 +87,13 @@ scenarios:
       protocol isis
       given B clock=4
       given C clock=2
-      note "Every node proposes a priority for each message, and the sender picks the highest. Watch the queues change order." auto
+      note "These nodes must agree on one order without a sequencer. In **ISIS**, every node proposes a priority, and the sender picks the highest." at A why "A final priority is never lower than any proposal, so a waiting message can only move back in a queue." auto
       broadcast A
       broadcast C
       deliver data C->B
       run until messages = none
       expect count(*.delivered = m2 m1) = 3
-      note "Every node delivered m2 first, because it has the lower final priority."  # TRY Crash B, and then broadcast another message.
+      note "Every node delivered m2 first, because it has the lower final priority." at B try "crash B, then broadcast" "crash B" "broadcast A" why "Each queue is sorted by priority, and its first message is delivered only once that priority is final."
   - name: No relaying
     id: no-relaying
     description: With this flaw, B does not forward the message. A crashes before reaching C, so the surviving nodes disagree.
@@ -107,12 +107,12 @@ scenarios:
       protocol relay
       flaw no-relay
       broadcast A
-      note "With this flaw, B does not forward the message. A crashes before reaching C, so the surviving nodes disagree." auto
+      note "A is broadcasting m1. With this flaw, nodes do not relay messages, so delivery depends entirely on the sender." at A why "Reliable broadcast requires that if one surviving node delivers a message, all of them do." auto
       drop data A->C
       crash A
       run until messages = none
       expect B.delivered = m1 and C.delivered = none
-      note "B delivered m1, but C never will, because no node relayed it."  # TRY Step back to “A crashes”, fix the flaw, and continue.
+      note "B delivered m1, but C never will, because A crashed and no node relayed it." at C why "Without the flaw, B would forward m1 to C as soon as it arrived."
   - name: Senders deliver immediately
     id: senders-deliver-immediately
     description: With this flaw, B and C each deliver their own message first, without waiting for the sequencer.
@@ -125,13 +125,13 @@ scenarios:
       servers A B C
       protocol sequencer
       flaw self-delivery
-      note "With this flaw, B and C each deliver their own message first, without waiting for the sequencer." auto
+      note "All nodes must deliver in one order. With this flaw, a sender delivers its own message without waiting for the sequencer." at B why "A sender cannot know its message's place in the order until the sequencer, A, assigns a number." auto
       broadcast B
       broadcast C
       deliver data B->A
       run until messages = none
       expect B.delivered = m1 m2 and C.delivered = m2 m1
-      note "B and C each delivered their own message first, so their orders differ."  # TRY Fix the flaw, and then broadcast from B and C again.
+      note "B and C each delivered their own message first, so their orders differ." at delivered/C why "Total order requires a sender to hold back its own message like any other."
   - name: No tie-breaker
     id: no-tie-breaker
     description: With this flaw, two messages with Lamport time 1 stay in order of arrival, which differs between A and C.
@@ -144,12 +144,12 @@ scenarios:
       servers A B C
       protocol lamport
       flaw no-tie-break
-      note "With this flaw, two messages with Lamport time 1 stay in order of arrival, which differs between A and C." auto
+      note "Two messages can have the same Lamport time. With this flaw, nodes keep tied messages in order of arrival." at A why "The correct rule breaks a tie by the sender's ID, which is the same at every node." auto
       broadcast A
       broadcast C
       run until count(*.deliveries = 2) = 3
       expect A.delivered = m1 m2 and C.delivered = m2 m1
-      note "A and C kept the tied messages in order of arrival, so their orders differ."  # TRY Step back to “C sends m2”, fix the flaw, and continue.
+      note "A and C kept the tied messages in order of arrival, so their orders differ." at delivered/C why "Each sender queued its own message before the other one arrived."
   - name: An acknowledgment overtakes a message
     id: an-acknowledgment-overtakes-a-message
     description: Without FIFO links, C gets A's acknowledgment before m1. C concludes that nothing older is coming and delivers m2 first.
@@ -162,13 +162,13 @@ scenarios:
       servers A B C
       protocol lamport
       flaw reordering
-      note "Without FIFO links, C gets A's acknowledgment before m1. C concludes that nothing older is coming and delivers m2 first." auto
+      note "Ordering by Lamport time assumes **FIFO** (first in, first out) links. With this flaw, messages on a link can overtake each other." at channel/A-C why "On a FIFO link, a later timestamp proves that no older message from that sender is still on its way." auto
       broadcast A
       delay data A->C 80 ms
       broadcast B
       run until C.deliveries = 2
       expect A.delivered = m1 m2 and C.delivered = m2 m1
-      note "C delivered m2 before m1, because A's acknowledgment overtook m1."  # TRY Step back to “B sends m2”, and make m1 arrive at C right away.
+      note "C delivered m2 before m1, because A's acknowledgment overtook m1." at delivered/C why "C took A's later timestamp as proof that nothing older was coming from A."
   - name: Skipping a tentative message
     id: skipping-a-tentative-message
     description: With this flaw, an ISIS node delivers a message as soon as its priority is final. A and C each deliver their own message first.
@@ -181,7 +181,7 @@ scenarios:
       servers A B C
       protocol isis
       flaw skip-tentative
-      note "With this flaw, an ISIS node delivers a message as soon as its priority is final. A and C each deliver their own message first." auto
+      note "With this flaw, an ISIS node delivers a message once its priority is final, even if an undecided message is ahead of it." at A why "The undecided message may end up with the lower priority, so a correct node waits for it." auto
       broadcast A
       broadcast C
       deliver data A->B
@@ -192,7 +192,7 @@ scenarios:
       deliver propose B->C
       run until messages = none
       expect A.delivered = m1 m2 and C.delivered = m2 m1
-      note "A did not wait for the final priority of m2, so A and C disagree."  # TRY Step back to “C sends m2”, fix the flaw, and continue.
+      note "A did not wait for the final priority of m2, so A and C delivered in different orders." at delivered/A why "Each sender learned its own message's final priority first, and delivered that message at once."
 hold-back: yes
 actions:
   - verb: broadcast
@@ -408,14 +408,17 @@ rules:
         values: "{message}"
 events:
   - {event: broadcast.held, label: Held back}
-  - {event: broadcast.sent, label: ["{node} sends {message}", Broadcast]}
-  - {event: broadcast.agreed, label: "Priority {priority}", title: "{message} gets the final priority {priority}."}
+  - {event: broadcast.sent, label: ["{node} sends {message}", Broadcast], say: ["{all} each broadcast a message."], at: "{node}"}
+  - {event: broadcast.agreed, label: "Priority {priority}", title: "{message} gets the final priority {priority}.", say: "{node} picks the highest proposal, so {message} gets the final priority {priority}.", why: "The proposals were {proposals}. No node has to move {message} ahead of a message that it has already delivered."}
   - event: broadcast.delivered
     tell: never
     label: ["{node} delivers {message}", Delivery]
     title: "{node} delivers {message}."
     if: "delivered-by.{message} contains {node}"
   - {event: network.lost, tell: never}
+  - {event: dial.turned, at: queues}
+  - {event: flaw.switched, at: queues}
+  - {event: network.healed, at: queues}
 servers-label: Nodes
 situations:
   - id: blocked
@@ -423,8 +426,8 @@ situations:
     while: blocked = yes
     tone: trouble
     label: Delivery blocked
-    say: Delivery is blocked.
-    why: A node is holding back a message, and what it is waiting for is not on its way.
+    say: "Delivery is blocked: a node is holding back a message, and what it needs is not on its way."
+    why: "These protocols wait for a missing message indefinitely, because delivering without it could break the order."
   - id: same-order
     after: broadcast.delivered
     if: same(*.delivered) and {node}.deliveries >= 2 and count(*.queue != none) = 0 and total = yes
@@ -437,8 +440,8 @@ situations:
     if: total = no and (dial.protocol = relay or dial.protocol = fifo or dial.protocol = causal)
     times: 1
     label: Orders differ
-    say: The nodes are delivering messages in different orders.
-    why: This protocol allows that. Only total order broadcast rules it out.
+    say: "The nodes are delivering messages in different orders, which this protocol allows."
+    why: "Only total order broadcast makes every node deliver in the same order."
   - id: caught-up
     after: broadcast.delivered
     per: node
@@ -452,7 +455,7 @@ situations:
     per: node
     if: dial.protocol = fifo or dial.protocol = causal
     label: "{node} holds back"
-    say: "{message} has reached {node} too early, so it is held back."
+    say: "{message} has reached {node} before a message that must come first, so {node} holds it back."
     why: "{node} must deliver {earlier} first."
   - id: relayed
     after: broadcast.relayed
@@ -491,8 +494,42 @@ situations:
     label: "{node} delivers"
     say: "{node} has now delivered <{node}.delivered>."
     why: A message is delivered once it is first in the queue and its priority is final.
+  - id: own-copy
+    after: broadcast.sent
+    if: delivered-by.{message} contains {node} and (dial.protocol = relay or dial.protocol = fifo or dial.protocol = causal)
+    label: "{node} sends {message}"
+    say: "{node} broadcasts {message}, and delivers its own copy at once."
+    why: This protocol does not promise a total order, so a sender has nothing to wait for.
   - id: deliveries
     after: broadcast.delivered
     if: "{node}.deliveries <= 4 and {node}.deliveries > 1"
     label: "{node} delivers"
     say: "{node} has now delivered <{node}.delivered>."
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: server.crashed
+    if: "(dial.protocol = lamport or dial.protocol = isis) and blocked = no and flaws = none"
+    tone: trouble
+    say: "{server} crashes, and this protocol cannot order new messages without hearing from every node."
+    why: To continue, the group would have to detect the crash and agree to remove {server}.
+  - after: broadcast.sent
+    if: time > 0 and broadcasts >= 2 and (dial.protocol != causal or broadcasts > 3)
+    wait-ms: 5000
+    until: messages = none
+    say: ["{message} has been delivered by <delivered-by.{message}>.", "No node can deliver {message}, because what is needed to order it is not on its way."]
+    why: A node delivers a message once it has received it, along with anything that the protocol needs to order it.
+    at: "{node}"
+    otherwise: Messages are still in flight after 5 s.
+  - after: server.crashed
+    if: dial.protocol = sequencer and {server}.clock > 0 and blocked = no
+    tone: trouble
+    say: The sequencer, {server}, crashes, so no new message can get a number.
+    why: A sequencer is a single point of failure. Replacing it safely takes consensus.
+  - after: server.crashed
+    if: blocked = no and count(*.up = yes) > 1 and dial.protocol = sequencer and count(*.clock > 0) > 0
+    say: "{server} crashes, but the other nodes do not need it to order their messages."
+    why: Only the sequencer assigns numbers, and it waits for no acknowledgments.
+  - after: server.crashed
+    if: blocked = no and (dial.protocol = relay or dial.protocol = fifo or dial.protocol = causal)
+    say: "{server} crashes. If a copy of its message was lost, only another node can now supply it."
+    why: This is why a correct node relays every message when it first arrives.

@@ -10,11 +10,11 @@ scenarios:
     script: |
       topic byzantine
       given L3 tells=L2:retreat
-      note "Loyal lieutenants must agree on the order from their commander, C, although anyone might lie. They compare what they heard, but L3 is a traitor." auto
+      note "Loyal lieutenants must agree on the order from their commander, C, although anyone might lie. L3 is a **traitor**." at L3 why "A traitor models a Byzantine fault: a node that can send anything to anyone. Four generals can tolerate one." auto
       order attack
       run until messages = none
       expect L1.decision = attack and L2.decision = attack
-      note "L3's lie was outvoted 2 to 1, so both loyal lieutenants attack."  # TRY Make L1 a traitor that also tells L2 to retreat, and then order another attack.
+      note "L3's lie was outvoted 2 to 1, so both loyal lieutenants attack." at L2 try "add a second traitor" "traitor L1" "tell L1 L2 retreat" "order attack" why "L2 heard attack from C and L1, and retreat only from L3."
   - name: Only three generals
     id: only-three-generals
     description: As in Figure 1 of the Byzantine generals paper, L2 lies about the order. L1 has no majority, so it retreats and disobeys a loyal commander.
@@ -26,11 +26,11 @@ scenarios:
       topic byzantine
       servers 3
       given L2 tells=L1:retreat
-      note "As in Figure 1 of the Byzantine generals paper, L2 lies about the order. L1 has no majority, so it retreats and disobeys a loyal commander." auto
+      note "There are only three generals, and L2 is a **traitor**. Can L1 still tell what its commander ordered?" at L1 why "If two reports conflict, L1 has no third one to break the tie. This is Figure 1 of the Byzantine generals paper." auto
       order attack
       run until messages = none
       expect L1.decision = retreat
-      note "L1 disobeyed a loyal commander. Three generals cannot tolerate a traitor."  # TRY Increase Nodes to 4, and see the same lie get outvoted.
+      note "L1 had no majority, so it retreated and disobeyed a loyal commander. Three generals cannot tolerate a traitor." at L1 why "To L1, a lying L2 looks exactly like a lying commander. Tolerating f traitors takes 3f + 1 generals."
   - name: Seven generals, two traitors
     id: seven-generals-two-traitors
     description: The commander and L6 both lie. The oral messages algorithm for two traitors, OM(2), takes three rounds and 156 messages.
@@ -43,11 +43,11 @@ scenarios:
       servers 7
       given C tells=L4:retreat,L5:retreat
       given L6 tells=L1:retreat,L4:retreat
-      note "The commander and L6 both lie. The oral messages algorithm for two traitors, OM(2), takes three rounds and 156 messages." auto
+      note "Five loyal lieutenants must agree, although both the commander and L6 are **traitors**." at C why "The oral messages algorithm for two traitors, OM(2), needs seven generals, three rounds, and 156 messages." auto
       order attack
       run until messages = none
       expect count(*.decision = attack) = 5
-      note "All five loyal lieutenants attack, despite two traitors."  # TRY Set “Traitors to tolerate” to 1, and see whether two rounds are enough.
+      note "All five loyal lieutenants attack, despite two traitors." at L2 why "The third round lets them agree on what each lieutenant reported, so they all vote on the same values."
   - name: PBFT with a failed backup
     id: pbft-with-a-failed-backup
     description: As in Figure 1 of the PBFT paper, a request goes through the pre-prepare, prepare, and commit phases without any help from R3.
@@ -59,11 +59,11 @@ scenarios:
       topic byzantine
       protocol pbft
       crash R3
-      note "As in Figure 1 of the PBFT paper, a request goes through the pre-prepare, prepare, and commit phases without any help from R3." auto
+      note "Four replicas must execute requests in the same order, even if one is faulty. They run **PBFT**, and R3 is down." at R3 why "Practical Byzantine Fault Tolerance uses 3f + 1 replicas to tolerate f faults. This is Figure 1 of its paper." auto
       request x
       run until completed = 1
       expect count(*.executed = x) = 3
-      note "Three of the four replicas form a quorum, so x was executed without R3."  # TRY Crash R2 as well, and then send another request.
+      note "Three of the four replicas form a **quorum**, so x was executed without R3." at client try "crash R2 as well" "crash R2" "request y" why "Any two quorums of three share two replicas, and at least one of those is honest."
   - name: A lying primary
     id: a-lying-primary
     description: R0 proposes x to R1 and R2, but proposes y to R3 at the same sequence number. Only x can gather a quorum, so R3 falls behind but executes nothing wrong.
@@ -75,13 +75,13 @@ scenarios:
       topic byzantine
       protocol pbft
       given R0 tells=R3:y
-      note "R0 proposes x to R1 and R2, but proposes y to R3 at the same sequence number. Only x can gather a quorum, so R3 falls behind but executes nothing wrong." auto
+      note "The **primary**, R0, assigns each request a sequence number. But R0 is a traitor, and can tell each backup something different." at R0 why "Backups compare the primary's proposals with each other before they trust them." auto
       request x
       request y
       deliver request client->R0 request=x
       run until completed = 2
       expect R1.executed = x y and R2.executed = x y and R3.executed = none
-      note "Only x reached a quorum at number 1. R3 is behind, but it is not wrong."  # TRY Have R1 and R2 suspect the primary, and watch R3 catch up in the new view.
+      note "Only x reached a quorum at number 1. R3 is behind, but it has executed nothing wrong." at R3 try "replace the primary" "timeout R1" "timeout R2" why "Two requests cannot both gather a quorum at one number, because an honest replica supports only one."
   - name: A view change
     id: a-view-change
     description: The primary crashes after x is executed. The client retries y, the backups time out, and R1 starts view 1 with x still at number 1.
@@ -94,12 +94,12 @@ scenarios:
       protocol pbft
       request x
       settle
-      note "The primary crashes after x is executed. The client retries y, the backups time out, and R1 starts view 1 with x still at number 1." auto
+      note "Every request goes through the **primary**, R0. If it fails, the backups must replace it without losing x, which they have executed." at R0 why "A view is a period with one primary. Replacing the primary is called a view change." auto
       crash R0
       request y
       run until completed = 2
       expect R1.role = primary and R1.executed = x y
-      note "R1 took over as the primary, kept x at number 1, and put y at number 2."  # TRY Send another request, and see which replica the client sends it to.
+      note "R1 took over as the primary, kept x at number 1, and put y at number 2." at R1 try "send another request" "request z" why "Any quorum of view change messages includes an honest replica that prepared x."
   - name: Only three replicas
     id: only-three-replicas
     description: With this flaw, two of three replicas form a quorum. The traitor R0 commits x with R1 and y with R2 at the same sequence number.
@@ -113,13 +113,13 @@ scenarios:
       servers 3
       given R0 tells=R2:y
       flaw three-replicas
-      note "With this flaw, two of three replicas form a quorum. The traitor R0 commits x with R1 and y with R2 at the same sequence number." auto
+      note "With this flaw, there are only three replicas, and two form a quorum. The primary, R0, is a traitor." at R0 why "PBFT needs 3f + 1 replicas, so that any two quorums share an honest one." auto
       request x
       request y
       deliver request client->R0 request=x
       run until broken != none
       expect R1.executed = x y and R2.request.1 = y
-      note "R1 and R2 disagree at number 1, because their quorums share only R0."  # TRY Increase Nodes to 4, so that any two quorums share an honest replica.
+      note "R1 and R2 executed different requests at number 1, because their quorums share only the traitor." at R2 why "R0 supported x with R1, and y with R2. With four replicas, the two quorums would share an honest one."
   - name: Quorums of f + 1
     id: quorums-of-f-1
     description: With this flaw, the traitor R0 and any one backup form a quorum. R3 executes y at number 1, while the others execute x.
@@ -132,13 +132,13 @@ scenarios:
       protocol pbft
       given R0 tells=R3:y
       flaw small-quorum
-      note "With this flaw, the traitor R0 and any one backup form a quorum. R3 executes y at number 1, while the others execute x." auto
+      note "With this flaw, any two of the four replicas form a quorum. The primary, R0, is a traitor." at R0 why "The correct quorum is 2f + 1, here three. With f + 1, the traitor needs only one backup." auto
       request x
       request y
       deliver request client->R0 request=x
       run until broken != none
       expect R1.request.1 = x and R1.phase.1 = executed and R3.executed = y
-      note "R1 executed x and R3 executed y, because their quorums share no honest replica."  # TRY Step back to “R0 lies”, fix the flaw, and continue.
+      note "R1 executed x and R3 executed y at number 1, because their quorums share no honest replica." at R3 why "An honest replica in both quorums would have refused to support two requests at one number."
   - name: Counting a sender twice
     id: counting-a-sender-twice
     description: With this flaw, the traitor R0 fills R3's quorums with its own extra votes. R3 executes y at number 1, where the others executed x.
@@ -155,12 +155,12 @@ scenarios:
       request y
       deliver request client->R0 request=x
       settle
-      note "With this flaw, the traitor R0 fills R3's quorums with its own extra votes. R3 executes y at number 1, where the others executed x." auto
+      note "R3 has y at number 1, where the others executed x. With this flaw, it counts repeated votes from one sender." at R3 why "A quorum means different replicas. Otherwise, the traitor R0 can supply the missing votes itself." auto
       send R0 R3 prepare y
       send R0 R3 commit y
       run until messages = none
       expect R3.request.1 = y and R1.request.1 = x
-      note "R3 counted R0's repeated votes as a quorum and executed y instead of x."  # TRY Step back to “Extra commit”, fix the flaw, and continue.
+      note "R3 counted R0's repeated votes as a quorum, and executed y instead of x." at R3 why "A correct replica counts each sender once, so it would never have seen a quorum for y."
   - name: No commit phase
     id: no-commit-phase
     description: With this flaw, R3 executes x when no other replica has prepared it. The others change views without R3 and give the same number to y.
@@ -172,7 +172,7 @@ scenarios:
       topic byzantine
       protocol pbft
       flaw skip-commit
-      note "With this flaw, R3 executes x when no other replica has prepared it. The others change views without R3 and give the same number to y." auto
+      note "With this flaw, a replica skips the **commit phase**: it executes a request without knowing whether the others have prepared it." at R3 why "The commit phase ensures that enough replicas know about a request for any later primary to find it." auto
       request x
       deliver client->R0
       drop R0->R1
@@ -192,7 +192,7 @@ scenarios:
       deliver client->R1
       run until broken != none
       expect R3.executed = x and R2.executed = y
-      note "The new view never learned that R3 had executed x, and it reused number 1."  # TRY Step back to before R3 executes x, fix the flaw, and continue.
+      note "The new view never learned that R3 had executed x, so it gave number 1 to y." at R2 why "Only R3 had prepared x, and the view change went ahead without R3."
   - name: Trusting the first reply
     id: trusting-the-first-reply
     description: With this flaw, the client accepts a result that the traitor R3 made up before any replica executed the request.
@@ -205,12 +205,12 @@ scenarios:
       protocol pbft
       given R3 tells=client:99
       flaw one-reply
-      note "With this flaw, the client accepts a result that the traitor R3 made up before any replica executed the request." auto
+      note "R3 is a traitor, and can make up a result. With this flaw, the client believes the first reply that it gets." at client why "A correct client waits for f + 1 matching replies, because at least one of them must be honest." auto
       request x
       send R3 client reply 99
       run until messages = none
       expect results = 99 and count(*.executed = x) = 4
-      note "The client accepted the traitor's 99, although the true result is 1."  # TRY Step back to “R3 lies”, fix the flaw, and continue.
+      note "The client accepted the traitor's 99, although the true result is 1." at client try "fix the flaw and repeat" "flaw one-reply off" "request y" "send R3 client reply 99" why "A traitor need not execute the request, so its reply can easily arrive first."
   - name: An unchecked new view
     id: an-unchecked-new-view
     description: With this flaw, the traitor R1 becomes the primary and replaces x with y at number 1. R3, which missed x, executes y there.
@@ -233,11 +233,11 @@ scenarios:
       tell R1 R2 y
       tell R1 R3 y
       timeout R1
-      note "With this flaw, the traitor R1 becomes the primary and replaces x with y at number 1. R3, which missed x, executes y there." auto
+      note "The traitor R1 is next in line to be the primary. With this flaw, backups accept its new view without checking it." at R1 why "A new primary must keep every prepared request at its number. Here that is x at number 1, which R3 missed." auto
       timeout R2
       run until broken != none
       expect R3.executed contains y and R0.executed contains x
-      note "The backups trusted the new view, so R3 executed y where the others have x."  # TRY Step back to “View change”, fix the flaw, and continue.
+      note "The backups trusted the new view, so R3 executed y where the others have x." at R3 why "The attached view change messages listed x at number 1, so a check would have exposed the lie."
 actions:
   - verb: order
     label: Give an order
@@ -478,7 +478,7 @@ events:
   - {event: byzantine.ordered, label: "Order: {value}", title: ["{commander} has to send the order '{value}' to everyone.", "The order is {value}."]}
   - {event: byzantine.defaulted, label: Message missing, title: "{general} is missing a message, so it uses retreat."}
   - {event: byzantine.decided, label: "{general}: {value}"}
-  - {event: byzantine.requested, label: ["Request {request}", Request], title: "The client sends request {request} to {primary}."}
+  - {event: byzantine.requested, label: ["Request {request}", Request], title: "The client sends request {request} to {primary}.", say: "The client sends requests {all} to {primary}.", at: client}
   - event: byzantine.retried
     label: Client retries
     title: The client times out and asks every replica.
@@ -500,6 +500,9 @@ events:
   - {event: byzantine.pre_prepared, tell: never}
   - {event: byzantine.committed, tell: never}
   - {event: network.lost, tell: never}
+  - {event: dial.turned, at: [R0, C]}
+  - {event: flaw.switched, at: [R0, C]}
+  - {event: network.healed, at: [R0, C]}
 servers-label: Nodes
 situations:
   - id: agreement
@@ -524,15 +527,16 @@ situations:
     since: byzantine.ordered
     tone: trouble
     label: Conflicting reports
-    say: "{general} has conflicting versions of the order."
-    why: It cannot tell who is lying, so it relies on a majority vote.
+    say: "{general} has conflicting versions of the order, and cannot tell who is lying."
+    why: "It relies on a majority vote over everything that it has heard."
+    at: "{general}"
   - id: reports
     after: byzantine.relayed
     while: messages != none and count(*.decision != none) = 0
     since: byzantine.ordered
     label: Reports begin
-    say: The lieutenants report to each other what they heard.
-    why: The commander could be a traitor, so its order alone is not enough.
+    say: "The commander could be lying, so the lieutenants report to each other what they heard."
+    why: "A traitorous commander can give each lieutenant a different order. Only comparing the orders reveals that."
   - id: equivocation
     after: byzantine.pre_prepared
     per: number
@@ -541,8 +545,8 @@ situations:
     since: byzantine.new_view
     tone: trouble
     label: Conflicting proposals
-    say: Replicas now hold different requests at number {number}.
-    why: A faulty primary can tell each backup something different. This is called equivocation.
+    say: "Replicas now hold different requests at number {number}. Telling each backup something different is called **equivocation**."
+    why: "No backup can see this alone, so the backups compare proposals in the prepare phase."
   - id: diverged
     after: byzantine.executed
     if: same(*.phase.{number}) and not same(*.request.{number}) and count(*.view > 0) = 0
@@ -556,6 +560,8 @@ situations:
     label: "{traitor} lies"
     say: The traitor {traitor} has made up a result for the client.
     why: A single reply proves nothing, so a correct client waits for f + 1 that match.
+    times: 1
+    since: byzantine.requested
   - id: false-view
     after: byzantine.lied
     if: event.number > 0
@@ -570,8 +576,8 @@ situations:
     since: byzantine.requested
     tone: trouble
     label: "{replica} has a gap"
-    say: "{replica} has committed {request} but cannot execute it yet."
-    why: Requests execute in order, and it has not committed an earlier number.
+    say: "{replica} has committed {request}, but cannot execute it, because an earlier number is not committed."
+    why: "Replicas execute requests in order of their sequence numbers, without gaps."
   - id: no-quorum
     after: [server.crashed, byzantine.retried]
     while: flaws = none and (quorum = 3 and count(*.role != down) < 3 or quorum = 4 and count(*.role != down) < 4 or quorum = 5 and count(*.role != down) < 5)
@@ -584,7 +590,7 @@ situations:
     while: count(*.role = changing) >= 2 and {primary}.role = changing
     tone: trouble
     label: View change
-    say: Replicas are voting to replace the primary.
+    say: "Replicas are voting to replace the primary. This is a **view change**."
     why: A new primary needs view change messages from <quorum> replicas.
   - id: service-resumes
     after: byzantine.accepted
@@ -607,7 +613,7 @@ situations:
     while: count(*.phase.{number} = executed) = 0 and messages != none and (flaws = none or flaws = one-reply)
     since: byzantine.view_change
     label: Commit
-    say: "Commit phase: replicas confirm that number {number} is prepared."
+    say: "**Commit phase**: replicas tell each other that number {number} is prepared."
     why: Each waits for <quorum> matching commits, so that the order survives a view change.
   - id: prepare-phase
     after: byzantine.pre_prepared
@@ -615,5 +621,35 @@ situations:
     while: count(*.phase.{number} = prepared) = 0 and count(*.phase.{number} = committed) = 0 and count(*.phase.{number} = executed) = 0 and messages != none
     since: byzantine.view_change
     label: Prepare
-    say: "Prepare phase: backups compare proposals for number {number}."
+    say: "**Prepare phase**: the backups check that they all got the same proposal for number {number}."
     why: A replica is prepared once a quorum agrees on the request at that number.
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: byzantine.requested
+    if: "(quorum = 3 and count(*.role != down) < 3 or quorum = 4 and count(*.role != down) < 4 or quorum = 5 and count(*.role != down) < 5) and flaws = none"
+    tone: trouble
+    say: "Request {request} cannot be committed: a quorum is <quorum> replicas, and fewer are running."
+    why: PBFT stops rather than risk disagreement. It continues once enough replicas are back.
+    at: client
+  - after: server.crashed
+    if: "(quorum = 3 and count(*.role != down) >= 3 or quorum = 4 and count(*.role != down) >= 4 or quorum = 5 and count(*.role != down) >= 5) and {server}.role = down"
+    say: "{server} crashes, but the <count(*.role != down)> remaining replicas can still form a quorum of <quorum>."
+    why: A crash counts as one of the f faults. If the primary is down, the backups must first replace it.
+  - after: byzantine.ordered
+    if: time > 0
+    wait-ms: 10000
+    until: messages = none and count(*.decision != none) > 0
+    say: Among the loyal lieutenants, <count(*.decision = attack)> decided to attack and <count(*.decision = retreat)> to retreat.
+    why: Agreement is guaranteed only with more than 3m generals, at most m traitors, and m + 1 rounds.
+    otherwise: The generals have not finished exchanging messages.
+  - after: byzantine.lied
+    if: event.kind = reply and flaws = none
+    wait-ms: 2000
+    until: messages = none
+    say: The client waits for f + 1 matching replies. So far, it has accepted <results>.
+    why: With at most f traitors, one of those replies must come from an honest replica.
+    at: client
+  - after: server.crashed
+    if: dial.protocol != pbft
+    say: "{server} crashes, so the others will treat any message that it fails to send as retreat."
+    why: A crash is one kind of Byzantine fault, so it counts toward the number of traitors.

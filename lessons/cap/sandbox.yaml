@@ -12,7 +12,7 @@ scenarios:
       mode quorum
       write C1 x=1
       run 50 ms
-      note "Three servers store x on disk. Every read or write waits for a quorum, here any two of them, and a read takes the newest value. S3 is about to miss a write." auto
+      note "Three servers store x, and any of them can miss a write. Every read and write waits for a **quorum**, here any two." at S2 why "Any two quorums share a server. A read takes the newest value in its quorum, so it finds every completed write." auto
       crash S3
       write C1 x=2
       run 50 ms
@@ -21,7 +21,7 @@ scenarios:
       read C2 x
       run until overall.open = 0
       expect C2.answer = 2 and S3.kv.x = 1
-      note "S3 was stale, but C2 still read 2, because S2 was in both quorums."  # TRY Crash S2 and read. Then set the read quorum to 1, and read again.
+      note "S3 was stale, but C2 still read 2, because S2 was in both quorums." at S2 try "read from S3 alone" "crash S2" "read-quorum 1" "read C2 x" why "With N replicas, read and write quorums overlap whenever R + W > N. Here, 2 + 2 > 3."
   - name: A read during a write
     id: a-read-during-a-write
     description: One client writes while another reads. The read may return either value, and the history stays linearizable.
@@ -37,12 +37,12 @@ scenarios:
       read C2 x
       run 150 ms
       write C2 x=2
-      note "One client writes while another reads. The read may return either value, and the history stays linearizable." auto
+      note "C2 is changing x from 1 to 2. What may another client read before that write finishes?" at C2 why "In a linearizable store, each operation appears to take effect at one instant between its request and its response." auto
       run 10 ms
       read C1 x
       run until overall.open = 0
       expect C1.answer = 1 and linearizable = yes
-      note "The read overlapped the write, so returning the old value is linearizable."  # TRY Read again. Now that the write has finished, the result must be 2.
+      note "The read overlapped the write, so returning the old value is **linearizable**." at C1 try "read again" "read C1 x" why "Overlapping operations may take effect in either order. A read that starts after the write finishes must return 2."
   - name: Partition in a CP system
     id: partition-in-a-cp-system
     description: The client on the minority side times out, while the majority side keeps working.
@@ -57,13 +57,13 @@ scenarios:
       timeout 100 ms
       write C2 x=1
       settle
-      note "The client on the minority side times out, while the majority side keeps working." auto
+      note "This store keeps x consistent by waiting for a majority. What can a client do if it cannot reach one?" at C1 why "The CAP theorem says that during a network partition, a store must give up either consistency or availability." auto
       partition S1 | S2 S3
       write C1 x=2
       write C2 x=3
       run until overall.open = 0
       expect C1.answer = unavailable and C2.answer = ok and linearizable = yes
-      note "The store stayed consistent, but was unavailable on the minority side."  # TRY Heal the network, and then read with C1.
+      note "The store stayed consistent, but C1 timed out on the minority side. A **CP** system gives up availability." at C1 try "heal the network and read" "heal" "read C1 x" why "Only one side of a partition can have a majority, so the two sides can never accept conflicting writes."
   - name: Partition in an AP system
     id: partition-in-an-ap-system
     description: Both sides accept writes and diverge. When the network heals, one write overwrites the other.
@@ -77,7 +77,7 @@ scenarios:
       clients 2
       mode local
       sync 100 ms
-      note "Both sides accept writes and diverge. When the network heals, one write overwrites the other." auto
+      note "Here each client waits only for its local server. What happens to x if the servers cannot reach each other?" at S1 why "The CAP theorem says that during a network partition, a store must give up either consistency or availability." auto
       partition S1 | S2 S3
       write C1 x=1
       run 10 ms
@@ -89,7 +89,7 @@ scenarios:
       heal
       run until count(S*.kv.x = 2) = 3
       expect lost = 1 and unavailable = 0
-      note "Both sides stayed available, but C1's acknowledged write was lost."  # TRY Choose Keep siblings. Then partition, write on both sides, and heal.
+      note "Both sides stayed available, but C1's acknowledged write was lost. An **AP** system gives up consistency." at S1 try "keep both of two writes" "conflict siblings" "write C1 y=1" "write C2 y=2" why "When the replicas merged, last write wins kept x=2, which had the higher timestamp."
   - name: Hinted handoff
     id: hinted-handoff
     description: While S3 is down, S4 stores the writes meant for S3 as hints. S4 hands them off when S3 restarts.
@@ -108,14 +108,14 @@ scenarios:
       repair targeted
       write C1 x=1
       run 50 ms
-      note "While S3 is down, S4 stores the writes meant for S3 as hints. S4 hands them off when S3 restarts." auto
+      note "A replica that is down misses writes. S1, S2, and S3 store x, and S4 can stand in for any of them." at S4 why "A stand-in stores a write with a hint that names the replica it was meant for." auto
       crash S3
       write C1 x=2
       run 60 ms
       restart S3
       run until S3.kv.x = 2
       expect hints = 0
-      note "S4 held x=2 while S3 was down, and handed it off when S3 returned."  # TRY Turn off hinted handoff. Then crash S3, write, and restart it.
+      note "S4 held x=2 while S3 was down, and passed it on when S3 returned. This is **hinted handoff**." at S3 try "repeat without handoff" "handoff off" "crash S3" "write C1 x=3" why "Without the hint, S3 would stay stale until a read repair or anti-entropy updated it."
   - name: Clock skew
     id: clock-skew
     description: C1 takes its timestamps from S1, whose clock is fast, so an earlier write wins over a later one.
@@ -129,7 +129,7 @@ scenarios:
       clients 2
       mode quorum
       offset S1 500 ms
-      note "C1 takes its timestamps from S1, whose clock is fast, so an earlier write wins over a later one." auto
+      note "This store keeps the write with the highest timestamp. But C1 takes its timestamps from S1, whose clock is 500 ms fast." at S1 why "This rule is called last write wins. It finds the last write only if the clocks agree." auto
       write C1 price=10
       settle
       write C2 price=12
@@ -137,7 +137,7 @@ scenarios:
       read C2 price
       run until overall.open = 0
       expect C2.answer = 10 and lost = 1
-      note "The later write lost, because S1's fast clock gave price=10 a higher timestamp."  # TRY Choose Keep siblings, write price=12 again, and read.
+      note "The later write lost, because S1's fast clock gave price=10 a higher timestamp." at C2 try "keep siblings and write again" "conflict siblings" "write C2 price=12" why "The replicas acknowledged price=12 but discarded it as older, so C2 saw no error."
 actions:
   - verb: write
     label: Write
@@ -332,14 +332,15 @@ rules:
 events:
   - event: cap.asked
     label: ["{client} reads {key}", "{client} reads"]
+    say: "{all} each send a request."
     cases:
-      - {with: value, label: ["{client} writes {key}={value}", "{client} writes"], title: ["{client} starts to write {key}={value}.", "{client} starts a write."]}
+      - {with: value, label: ["{client} writes {key}={value}", "{client} writes"], title: ["{client} starts to write {key}={value}.", "{client} starts a write."], say: "{all} each send a request."}
   - {event: cap.answered, label: "{client} finishes"}
   - event: cap.unavailable
     label: "{client} times out"
     causes:
       - {after: cap.asked}
-  - {event: cap.stale_read, label: Stale read}
+  - {event: cap.stale_read, label: Stale read, say: "{client}'s read is **stale**: it missed a write that had completed before the read began.", why: "A linearizable store would have returned that write or a later one."}
   - {event: cap.not_linearizable, label: Not linearizable, title: The history is no longer linearizable.}
   - {event: cap.merged, label: "{server} merges"}
   - {event: cap.handed_over, label: "Handoff to {other}"}
@@ -355,6 +356,10 @@ events:
   - {event: cap.hint_stored, label: "Hint for {other}", title: "{server} stores a hint for {other}."}
   - {event: cap.repair_stored, label: Read repair, title: "{server} applies a read repair."}
   - {event: cap.behind_token, label: Response rejected}
+  - {event: dial.turned, at: ["{server}", S2, S1]}
+  - {event: flaw.switched, at: ["{server}", S2, S1]}
+  - {event: network.healed, at: ["{server}", S2, S1]}
+  - {event: cap.counted, tell: never}
 messages:
   - {kind: read, name: query}
 situations:
@@ -364,8 +369,8 @@ situations:
     times: 1
     tone: trouble
     label: Write lost
-    say: An acknowledged write has been lost.
-    why: Last write wins keeps the value with the highest timestamp, and silently discards the others.
+    say: "An acknowledged write is lost, because **last write wins** keeps only the value with the highest timestamp."
+    why: "The other value is discarded silently, so its writer never finds out."
   - id: no-quorum
     after: cap.unavailable
     per: client
@@ -391,8 +396,9 @@ situations:
     since: network.partitioned
     tone: trouble
     label: Replicas diverge
-    say: The replicas now disagree about {key}.
-    why: Each server accepts writes on its own, and no updates cross the partition.
+    say: "The replicas now disagree about {key}."
+    why: "Each server accepts writes on its own, and no updates cross the partition."
+    at: S1
   - id: overlap
     after: cap.written_back
     if: dial.read-quorum = majority and dial.write-quorum = majority and dial.handoff = off and flaws = none
@@ -403,11 +409,39 @@ situations:
     after: cap.answered
     if: "{client}.answer = ok and lost = 0 and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and dial.handoff = off and flaws = none and not same(*.kv.{key})"
     label: Write succeeds
-    say: "{client}'s write of {key}={value} succeeds before the replicas agree."
-    why: A majority has acknowledged it, so {client} does not wait for the rest.
+    say: "{client}'s write of {key}={value} succeeds before the replicas agree, because a majority has acknowledged it."
+    why: "Waiting for every replica would let a single crash block all writes."
   - id: newest-wins
     after: cap.answered
     if: "{client}.answer = {value} and stale = 0 and dial.read-quorum = majority and dial.conflict = last-write and dial.mode = quorum and dial.replicas = all and dial.write-quorum = majority and dial.handoff = off and flaws = none and not same(*.kv.{key})"
     label: Newest wins
     say: "{client} reads {key}={value}, the newest value in its quorum."
     why: Any two majorities share a server, so the read cannot miss a completed write.
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: cap.asked
+    if: dial.conflict = siblings and dial.mode != linearizable and event.value != none
+    wait-ms: 300
+    say: S1 now stores <S1.kv.{key}> for {key}.
+    why: Concurrent writes are kept side by side as siblings. A write replaces only the values that its client has read.
+    at: S1
+  - after: cap.asked
+    if: event.value = none and overall.open = 1
+    wait-ms: 3000
+    until: "{client}.answer != waiting"
+    while: "{client}.answer != unavailable"
+    watch: stale
+    say: ["{client}'s read returns the stale value <{client}.answer>. Stale reads so far: {after}.", "{client}'s read of {key} returns <{client}.answer>.", "{client}'s read finds no value for {key}."]
+    why: A read returns the newest value among the replicas that it waits for. Any other replica may have a newer one.
+    otherwise: "{client} is still waiting for a response after 3 s."
+  - after: cap.asked
+    if: overall.requests > 2 and overall.open = 1
+    wait-ms: 3000
+    until: "{client}.answer != waiting"
+    while: "{client}.answer != unavailable"
+    say: "{client}'s write succeeds, with {key}={value} stored on <count(*.kv.{key} = {value})> of the servers so far."
+    why: A write succeeds as soon as enough replicas have acknowledged it. The others get it later, or miss it.
+    otherwise: "{client} is still waiting for a response after 3 s."
+  - after: server.crashed
+    say: "{server} crashes, so it will miss any write until it restarts."
+    why: An operation can still succeed if it does not need a response from {server}.

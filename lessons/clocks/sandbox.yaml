@@ -9,7 +9,7 @@ scenarios:
     script: |
       topic clocks
       servers A B
-      note "A and B share no clock, but must order each cause before its effects. Each stamps its events and messages with a counter, called a Lamport clock." auto
+      note "A and B share no clock, but must order each cause before its effects. Each keeps a counter, called a **Lamport clock**." at A why "Physical clocks drift apart, so they can stamp a message as received before it was sent." auto
       event A
       event B
       event A
@@ -18,7 +18,7 @@ scenarios:
       send B A
       run until messages = none
       expect lamport.B-2 = 4 and A.lamport = 6
-      note "Each clock advanced past the timestamp it received, so causes come first."  # TRY Add three local events at B, and then send a message from B to A.
+      note "Each clock jumped past the timestamp that it received, so every cause has a lower timestamp than its effects." at A try "let B run ahead, then send" "event B" "event B" "event B" "send B A" "deliver event B->A" why "A receiver takes the larger of its own clock and the message's timestamp, and adds 1."
   - name: Messages between three processes
     id: messages-between-three-processes
     description: Each event has a Lamport timestamp and a vector timestamp. Two events are concurrent if each vector is ahead in some entry.
@@ -29,7 +29,7 @@ scenarios:
     script: |
       topic clocks
       servers A B C
-      note "Each event has a Lamport timestamp and a vector timestamp. Two events are concurrent if each vector is ahead in some entry." auto
+      note "Lamport timestamps cannot tell whether one event could have caused another. A **vector clock** can: it keeps one counter per process." at B why "One event happened before another if its vector is ahead in no entry, and behind in at least one." auto
       event A
       send A B
       event C
@@ -39,7 +39,7 @@ scenarios:
       broadcast C
       run until messages = none
       expect order.A-2.C-1 = concurrent and vector.A-2 = 2 0 0 and vector.C-1 = 0 0 1
-      note "Only the vectors show that A-2 [2 0 0] and C-1 [0 0 1] are concurrent."  # TRY Point at C-1 to see which events are concurrent with it.
+      note "Only the vectors show that A-2 [2 0 0] and C-1 [0 0 1] are **concurrent**: each is ahead in one entry." at event/A-2 why "Their Lamport timestamps, 2 and 1, suggest an order, but no chain of messages connects the two events."
   - name: Reply before question
     id: reply-before-question
     description: Ben's reply reaches Cleo before Ann's question does.
@@ -52,14 +52,14 @@ scenarios:
       servers Ann Ben Cleo
       label Ann-1 "question"
       label Ben-2 "reply"
-      note "Ben's reply reaches Cleo before Ann's question does." auto
+      note "Ann, Ben, and Cleo share a group chat. Can timestamps ensure that everyone sees a question before its reply?" at Ben why "Each copy of a broadcast travels separately, so messages can reach different people in different orders." auto
       broadcast Ann
       deliver event Ann->Ben
       broadcast Ben
       deliver event Ben->Cleo
       run until messages = none
       expect order.Ben-2.Cleo-1 = before and late.Cleo-2 = yes
-      note "Cleo saw the reply before the question. Timestamps alone do not prevent it."  # TRY Open the scenario “Causal delivery” to see how Cleo can wait for the question.
+      note "Cleo saw the reply before the question. Timestamps record the causal order, but do not enforce it." at event/Cleo-1 why "A Lamport timestamp does not tell Cleo that an earlier message is missing. Causal delivery uses vectors for that."
   - name: Causal delivery
     id: causal-delivery
     description: Cleo holds back Ben's reply until Ann's question has arrived.
@@ -73,14 +73,14 @@ scenarios:
       order causal
       label Ann-1 "question"
       label Ben-2 "reply"
-      note "Cleo holds back Ben's reply until Ann's question has arrived." auto
+      note "In a group chat, a reply can arrive before its question. With **causal delivery**, a message waits for its causes." at Cleo why "Each message carries a vector that counts the broadcasts its sender had seen, so a receiver can tell what is missing." auto
       broadcast Ann
       deliver event Ann->Ben
       broadcast Ben
       deliver event Ben->Cleo
       run until messages = none
       expect vector.Cleo-1 = 1 0 0 and vector.Cleo-2 = 1 1 0
-      note "The reply reached Cleo first, but she delivered it after the question."  # TRY Step back to “Cleo holds back”, and drop Ann's message to Cleo.
+      note "The reply reached Cleo first, but she delivered it after the question." at event/Cleo-2 try "lose Ann's next message to Cleo" "broadcast Ann" "drop event Ann->Cleo" "deliver event Ann->Ben" "broadcast Ben" "deliver event Ben->Cleo" why "The reply's vector, [1 1 0], counted a broadcast from Ann that Cleo had not yet delivered."
   - name: Clock skew
     id: clock-skew
     description: A hybrid clock combines physical time with a counter. A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead.
@@ -92,7 +92,7 @@ scenarios:
       topic clocks
       servers A B
       given A clock=50
-      note "A hybrid clock combines physical time with a counter. A's clock is 50 ms fast, and its message pulls B's hybrid clock ahead." auto
+      note "A's physical clock is 50 ms fast. A **hybrid clock** adds a counter to physical time, so that causes still come first." at A why "With physical time alone, B could appear to receive A's message before A sent it." auto
       event B
       send A B
       settle
@@ -100,7 +100,7 @@ scenarios:
       send B A
       run until messages = none
       expect hybrid.B-2 > hybrid.A-1 and hybrid.A-2 > hybrid.B-4
-      note "Hybrid timestamps follow causality, although the clocks are 50 ms apart."  # TRY Set B's clock to 200 ms and add an event there. The counter returns to 0.
+      note "Hybrid timestamps follow causality, although the physical clocks are 50 ms apart." at event/A-2 try "move B's clock ahead" "clock B 200 ms" "event B" why "A's message pulled B's hybrid clock ahead. Until B's physical clock catches up, only the counter advances."
   - name: Inconsistent cut
     id: inconsistent-cut
     description: A cut divides each process's events into past and future. This one includes a payment's receive event but not its send event.
@@ -113,12 +113,12 @@ scenarios:
       servers Bank Shop
       label Bank-1 "sends $10"
       label Shop-1 "receives $10"
-      note "A cut divides each process's events into past and future. This one includes a payment's receive event but not its send event." auto
+      note "To audit two accounts, we need a **cut**: a line that divides each process's events into past and future." at Bank why "No observer can read both processes at the same instant, so each is recorded at a different point." auto
       send Bank Shop
       settle
       snapshot Bank=0 Shop=1
       expect snapshot = inconsistent
-      note "In this cut, the shop has received $10 that the bank has not sent."  # TRY Include only the send. Can a consistent cut leave a message in transit?
+      note "This cut is **inconsistent**: the shop has received $10 that the bank has not sent." at event/Shop-1 try "include only the send" "snapshot Bank=1 Shop=0" why "A consistent cut includes the send of every message whose receipt it includes."
 actions:
   - verb: event
     label: Add a local event
@@ -220,8 +220,11 @@ events:
   - {event: clocks.received, tell: never, label: "{process} receives"}
   - {event: clocks.held, tell: never, label: "{process} holds back", title: "{process} holds back the message from {sender}."}
   - {event: clocks.clock_set, label: Clock set}
-  - {event: clocks.cut_consistent, label: Consistent cut}
-  - {event: clocks.cut_inconsistent, label: Inconsistent cut}
+  - {event: clocks.cut_consistent, label: Consistent cut, at: [cut, time], say: "The cut is **consistent**: every message received inside it was also sent inside it.", why: "A consistent cut may leave a message in transit, because the system could really have been in that state."}
+  - {event: clocks.cut_inconsistent, label: Inconsistent cut, at: [cut, time]}
+  - {event: dial.turned, at: ["{server}", time]}
+  - {event: flaw.switched, at: ["{server}", time]}
+  - {event: network.healed, at: ["{server}", time]}
 servers-label: Processes
 situations:
   - id: released
@@ -233,21 +236,23 @@ situations:
     label: Message released
     say: "{process} now delivers everything that was held back."
     why: The missing message has arrived, so the messages can be delivered in causal order.
+    at: ["event/{process}-{number}", "{process}"]
   - id: waiting
     after: clocks.held
     per: process
     if: flaws = none
     tone: trouble
     label: "{process} holds back"
-    say: "{process} holds back {sender}'s message, which arrived too early."
+    say: "{process} holds back {sender}'s message, because one of its causes has not been delivered."
     why: Its vector timestamp counts a broadcast that {process} has not delivered yet.
   - id: late
     after: clocks.received
     if: late.{process}-{number} = yes and flaws = none
     tone: trouble
     label: Out of order
-    say: "{sender}'s message reaches {process} out of causal order."
-    why: "{process} has already received a message that depends on it."
+    say: "{sender}'s message reaches {process} after a message that depends on it."
+    why: "Without causal delivery, a process handles messages in whatever order they arrive."
+    at: ["event/{process}-{number}", "{process}"]
   - id: causal-send
     after: clocks.broadcast
     if: dial.order = causal and flaws = none
@@ -260,12 +265,14 @@ situations:
     label: "{process} delivers"
     say: "{process} delivers {sender}'s message."
     why: A broadcast waits only if one of its causes has not been delivered.
+    at: ["event/{process}-{number}", "{process}"]
   - id: hybrid-receive
     after: clocks.received
     if: not same(*.clock) and flaws = none
     label: "{process} receives"
     say: "{process}'s hybrid clock moves past the timestamp from {sender}."
     why: "It takes the latest of three times: its own, the message's, and its physical clock's."
+    at: ["event/{process}-{number}", "{process}"]
   - id: hybrid-send
     after: [clocks.sent, clocks.broadcast]
     times: 1
@@ -277,20 +284,23 @@ situations:
     after: clocks.event
     if: not same(*.clock) and flaws = none
     label: Event at {process}
-    say: A local event advances {process}'s hybrid clock.
-    why: It follows the physical clock if that is ahead. Otherwise, only its counter increases.
+    say: "A local event advances {process}'s hybrid clock: to its physical time if that is ahead, or else by one count."
+    why: "A hybrid clock stays close to physical time, but never runs backward."
+    at: ["event/{process}-{number}", "{process}"]
   - id: concurrent
     after: clocks.event
     if: event.number = 1 and dial.order = none and count(lamport.* > 0) >= 2 and flaws = none
     label: Concurrent event
-    say: "{process}'s first event is concurrent with every other event so far."
-    why: No message connects them, so their Lamport timestamps do not show which came first.
+    say: "No message connects {process}'s first event to any other event so far, so they are **concurrent**."
+    why: "Neither could have influenced the other, whatever their Lamport timestamps are."
+    at: ["event/{process}-{number}", "{process}"]
   - id: receive
     after: clocks.received
     if: flaws = none
     label: "{process} receives"
-    say: "{process} receives timestamp {sent} and advances to {lamport}."
+    say: "{process} receives timestamp {sent}, so its clock moves past that, to {lamport}."
     why: A Lamport clock takes the larger of its own value and the message's, and adds 1.
+    at: "event/{process}-{number}"
   - id: tick
     after: clocks.event
     times: 1
@@ -298,3 +308,4 @@ situations:
     label: Event at {process}
     say: "{process}'s Lamport clock counts events, not seconds."
     why: A process adds 1 to its clock at every event, including each send.
+    at: ["event/{process}-{number}", "{process}"]

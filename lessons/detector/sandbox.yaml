@@ -11,14 +11,14 @@ scenarios:
       servers 3
       latency 250..400 ms
       acceptable-pause 60 s
-      note "S2 and S3 send S1 a heartbeat message every second. After 3 s of silence, S1 suspects a crash. S2 will crash, but S3 will only pause." auto
+      note "S1 cannot see whether a server has crashed. It expects a **heartbeat** every second, and suspects a crash after 3 s of silence." at S1 why "A failure detector can observe only messages, so it has to guess what their absence means." auto
       run 2500 ms
       crash S2
       pause S3 6 s
       run until S3.by-timeout = suspected
       run until S3.by-timeout = trusted
       expect S2.by-timeout = suspected and false.timeout = 1
-      note "S1 suspected both servers, because a pause looks exactly like a crash."  # TRY Raise the timeout to 10 s, and pause S3 again. Then crash it. What is the cost?
+      note "S1 suspected both servers, because a pause looks exactly like a crash." at S1 try "pause S3 with a 10 s timeout" "timeout 10 s" "pause S3 6 s" why "No timeout can tell the two apart. A longer one raises fewer false alarms, but detects crashes later."
   - name: Timeout too short
     id: timeout-too-short
     description: The network delay varies so much that a 1.2 s timeout keeps raising false alarms.
@@ -32,11 +32,11 @@ scenarios:
       servers 3
       latency 100..900 ms
       timeout 1200 ms
-      note "The network delay varies so much that a 1.2 s timeout keeps raising false alarms." auto
+      note "Heartbeats are sent every second, but their delay varies from 100 to 900 ms. Is a 1.2 s **timeout** long enough?" at S1 why "A fast heartbeat followed by a slow one leaves a gap of up to 1.8 s." auto
       run until false.timeout = 3
       run until count(*.by-timeout = suspected) = 0
       expect false.timeout = 3
-      note "No server crashed, but the 1.2 s timeout raised three false alarms."  # TRY Use a 3 s timeout, and then crash S2 to see how long detection takes.
+      note "No server crashed, but the 1.2 s timeout raised three false alarms." at S1 try "crash S2 with a 3 s timeout" "timeout 3 s" "acceptable-pause 60 s" "crash S2" why "A timeout must exceed the heartbeat interval plus the variation in delay."
   - name: SWIM detects a crash
     id: swim-detects-a-crash
     description: Five members ping each other. One crashes, is suspected, and is then declared dead.
@@ -50,12 +50,12 @@ scenarios:
       protocol swim
       servers 5
       latency 80..120 ms
-      note "Five members ping each other. One crashes, is suspected, and is then declared dead." auto
+      note "Five members must detect crashes without a central monitor. In **SWIM**, they take turns pinging each other." at S1 why "Each member sends one ping per interval, so its load stays constant as the group grows." auto
       run 1 s
       crash S3
       run until count(*.sees.S3 = dead) = 4
       expect false.deaths = 0
-      note "The other four members learned that S3 is dead, with no central monitor."  # TRY Cut the link between S1 and S2, and watch indirect probes prevent a false alarm.
+      note "The other four members learned that S3 is dead, with no central monitor." at S3 try "cut the link from S1 to S2" "cut S1-S2" why "The news traveled on pings and acks that the members were sending anyway."
   - name: Two generals
     id: two-generals
     description: The generals win only if both attack, and any message can be lost. They exchange a plan and three acknowledgments before dawn.
@@ -71,11 +71,11 @@ scenarios:
       messengers 4
       latency 1500 ms
       dawn 8 s
-      note "The generals win only if both attack, and any message can be lost. They exchange a plan and three acknowledgments before dawn." auto
+      note "Two generals win only if both attack at dawn, but any message between them can be lost." at A why "Each wants to be sure that the other will attack, so they acknowledge each other's messages." auto
       propose
       run until attackers = 2
       expect A.received = 4
-      note "Both attacked, but B could not know that its last message had arrived."  # TRY Propose another attack, and drop the fourth message.
+      note "Both attacked, but B could not know that its last message had arrived. This is the **two generals problem**." at B try "lose the last message" "propose" "deliver A->B" "deliver B->A" "deliver A->B" "drop B->A" why "Another acknowledgment would only pass the doubt to A. Some message is always the last."
   - name: Lease holder pauses
     id: lease-holder-pauses
     description: C1 pauses just before a write, and its lease passes to C2. When C1 resumes, it still believes that it holds the lease.
@@ -89,7 +89,7 @@ scenarios:
       servers Lock Storage C1 C2
       protocol lease
       latency 300 ms
-      note "C1 pauses just before a write, and its lease passes to C2. When C1 resumes, it still believes that it holds the lease." auto
+      note "Only one client may write the file at a time, so a writer needs a **lease**: a lock that expires." at Lock why "Expiry frees the lock if its holder crashes. But a holder that has only paused may not notice." auto
       acquire C1
       run 600 ms
       write C1
@@ -100,7 +100,7 @@ scenarios:
       write C2
       run until writes.rejected = 1
       expect writer = C2
-      note "Storage rejected C1's late write, because its fencing token was too old."  # TRY Step back to “Lease expires”, turn off fencing, and continue.
+      note "Storage rejected C1's late write, because its **fencing token** was too old." at Storage why "Each new lease has a higher token, and storage had already seen C2's token, 2."
   - name: Phi accrual detector
     id: phi-accrual-detector
     description: Phi measures how unusual a silence is, given the past gaps between heartbeats. S1 suspects a server when its phi reaches 8.
@@ -112,12 +112,12 @@ scenarios:
       topic detector
       servers 3
       latency 250..400 ms
-      note "Phi measures how unusual a silence is, given the past gaps between heartbeats. S1 suspects a server when its phi reaches 8." auto
+      note "A fixed timeout ignores how regular the heartbeats are. **Phi** measures how unusual a silence is, given the past gaps." at monitor/phi why "S1 runs both detectors. It suspects a server after 3 s of silence, or when its phi reaches 8." auto
       run 2500 ms
       crash S2
       run until S2.by-timeout = suspected
       expect detection.phi < detection.timeout
-      note "The heartbeats had been regular, so phi detected the crash first."  # TRY Pause S3 for 1.5 s, and see which detector raises a false alarm.
+      note "The heartbeats had been regular, so phi detected the crash before the timeout did." at S2 try "pause S3 for 1.5 s" "pause S3 1500 ms" why "The more regular the past gaps, the sooner a silence becomes unusual. That also makes phi sensitive to short pauses."
 actions:
   - verb: crash
     label: Crash a server
@@ -350,11 +350,14 @@ events:
   - event: detector.declared_dead
     label: "{other} declared dead"
     if: "{server}.sees.{other} = dead"
+    say: "{server} declares {other} dead, because no refutation arrived in time."
+    why: "A live member that hears of a suspicion refutes it by announcing that it is alive."
     causes:
       - {after: detector.suspected}
   - {event: detector.proposed, label: Plan sent}
   - event: detector.decided
     label: Dawn
+    at: [decision/A, time]
     causes:
       - {after: detector.proposed}
   - event: detector.attacked_alone
@@ -367,12 +370,17 @@ events:
     if: "holder != {client}"
     causes:
       - {after: detector.lease_granted}
-  - {event: detector.write_accepted, label: Write accepted}
-  - {event: detector.write_rejected, label: Write rejected}
-  - {event: detector.stale_write_accepted, label: Stale write, title: "Storage accepts {client}'s stale write."}
+  - {event: detector.write_accepted, label: Write accepted, at: [Storage, file]}
+  - {event: detector.write_rejected, label: Write rejected, at: [Storage, file]}
+  - {event: detector.stale_write_accepted, label: Stale write, title: "Storage accepts {client}'s stale write.", at: [Storage, file]}
   - {event: detector.lease_requested, label: Lease requested}
   - {event: detector.lease_checked, label: Lease checked}
   - {event: detector.lease_denied, if: "holder = {holder}"}
+  - {event: dial.turned, at: [S1, Lock, A]}
+  - {event: flaw.switched, at: [S1, Lock, A]}
+  - {event: network.healed, at: [S1, Lock, A]}
+  - {event: detector.acknowledged, tell: always}
+  - {event: detector.informed, tell: always}
 situations:
   - id: flapping
     after: detector.suspected_by_timeout
@@ -389,13 +397,19 @@ situations:
     tone: trouble
     label: False alarm
     say: "This is a false alarm: {server} is alive."
-    why: "{watcher} observes only silence, which can mean a crash, a pause, or a network problem."
+    why: "{watcher} suspects it after {silence} of silence, which can mean a crash, a pause, or a network problem."
   - id: detected
     after: detector.suspected_by_timeout
     if: "{server}.process = down"
     label: Crash detected
-    say: "The suspicion is correct: {server} has crashed."
+    say: "{watcher} suspects {server} after {silence} of silence, and it is right: {server} has crashed."
     why: "{watcher} cannot be sure of that, because a slow server would be silent too."
+  - id: phi-first
+    after: detector.suspected_by_phi
+    if: "{server}.by-timeout = trusted"
+    label: Phi suspects {server}
+    say: After {silence} of silence, the phi detector suspects {server}, but the timeout detector still trusts it.
+    why: Given the gaps that {watcher} has measured, a silence this long is very unlikely.
   - id: wrongly-dead
     after: detector.declared_dead
     if: "{other}.process != down"
@@ -415,8 +429,8 @@ situations:
     if: "{client}.process = paused"
     tone: trouble
     label: Lease expires
-    say: "{client} has lost its lease and does not know it."
-    why: It is paused, so it can neither renew the lease nor notice the time passing.
+    say: "{client}'s lease has expired, but {client} is paused and does not know it."
+    why: "A paused process can neither renew its lease nor notice the time passing."
   - id: heartbeats
     after: detector.heard
     while: "{watcher}.process = up and count(*.by-timeout = suspected) = 0 and count(*.by-phi = suspected) = 0"
@@ -429,3 +443,40 @@ situations:
     label: Probing
     say: Each running member pings one other member per interval.
     why: News about failures travels on these pings and their acks.
+answers:
+  - after: detector.paused
+    if: "{server}.by-timeout = trusted and dial.timeout >= 8 s and event.time <= 6000"
+    wait-ms: 7000
+    until: "{server}.process = up"
+    while: "{server}.by-timeout = trusted and {server}.process = up"
+    say: "{server} has resumed, and the timeout detector trusts it."
+    why: A long timeout can outlast a pause, but it takes just as long to detect a real crash.
+  - after: network.cut
+    if: dial.protocol = swim and {from}.sees.{to} = alive and {to}.process = up
+    wait-ms: 10000
+    while: "{from}.sees.{to} = alive"
+    say: "{from} still considers {to} alive 10 s after their link was cut."
+    why: When a ping gets no ack, a member can ask others to ping the target. A member that is suspected can also refute it.
+    at: "{from}"
+  - after: [network.dropped, network.cut]
+    if: dial.protocol = generals and count(*.decision != none) = 0
+    wait-ms: 60000
+    until: count(*.decision != none) = 2
+    say: "Dawn has come. Generals who attack: <attackers> of 2."
+    why: Each general decides only from the messages that it has received.
+    otherwise: Dawn has not come yet.
+  - after: server.crashed
+    if: "{server}.by-timeout = trusted"
+    wait-ms: 60000
+    until: "{server}.by-timeout = suspected or {server}.by-phi = suspected"
+    while: "{server}.by-timeout = suspected"
+    say: The timeout detector now suspects {server}. Its mean detection time is <detection.timeout> ms.
+    why: A longer timeout raises fewer false alarms, but takes longer to detect a real crash.
+  - after: detector.paused
+    if: "{server}.by-phi = trusted and event.time <= 2000 and dial.timeout >= 3 s"
+    wait-ms: 3000
+    until: "{server}.by-phi = suspected"
+    tone: trouble
+    say: The phi detector suspects {server}, which has only paused. This is a false alarm.
+    why: After regular heartbeats, even a short pause is very unusual. The Acceptable pause setting allows for that.
+    otherwise: The phi detector still trusts {server} 3 s after its short pause began.

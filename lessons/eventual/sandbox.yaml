@@ -12,14 +12,14 @@ scenarios:
       servers Ann Bob Cem
       spread gossip
       gossip 30 ms
-      note "Ann, Bob, and Cem each add an item to their own replica of a list. The replicas then gossip, sending their lists to random peers, which add what they lack." auto
+      note "Ann, Bob, and Cem each edit their own **replica** of a shopping list, without waiting for the others. Can the lists still agree?" at Ann why "Replicas gossip: each sends its list to a random peer, which adds the items that it lacks." auto
       add Ann milk
       add Bob bread
       add Cem eggs
       round
       run until converged = yes
       expect Ann.value contains eggs
-      note "All three lists converged, and no update had to wait for another replica."  # TRY Partition the network, add an item on each side, and heal it.
+      note "All three lists converged, and no update had to wait for another replica. This is **eventual consistency**." at Ann try "add tea at Bob" "add Bob tea" why "Merging two lists gives the same result in any order, however often it is repeated. Such a data type is called a CRDT."
   - name: Network partition
     id: network-partition
     description: During a partition, Bob adds eggs and Ann removes milk, which leaves a deletion marker called a tombstone.
@@ -36,7 +36,7 @@ scenarios:
       add Ann milk
       sync Ann Bob
       run 25 ms
-      note "During a partition, Bob adds eggs and Ann removes milk, which leaves a deletion marker called a tombstone." auto
+      note "Ann and Bob both have milk on their lists. If one removes it while offline, what stops a merge from bringing it back?" at Ann why "A merge cannot tell a removed item from one that a replica has never seen, unless the removal leaves a record." auto
       partition Ann | Bob
       remove Ann milk
       add Bob eggs
@@ -44,7 +44,7 @@ scenarios:
       heal
       run until converged = yes
       expect Ann.value = eggs
-      note "Both updates survived, and Ann's tombstone kept milk from coming back."  # TRY Partition again. Remove eggs at Ann, add tea at Bob, and heal.
+      note "Both updates survived. Ann's removal left a marker, called a **tombstone**, that kept milk from coming back." at item/Ann/milk try "add milk again at Bob" "add Bob milk" why "The tombstone is merged like any other update, so it removes Bob's copy too."
   - name: Concurrent writes
     id: concurrent-writes
     description: Ann and Bob write to a last-write-wins (LWW) register concurrently. Only one of their values can survive.
@@ -56,14 +56,14 @@ scenarios:
       topic eventual
       type register
       servers Ann Bob
-      note "Ann and Bob write to a last-write-wins (LWW) register concurrently. Only one of their values can survive." auto
+      note "A **register** holds a single value. If Ann and Bob both write to it, which value should the replicas keep?" at Ann why "This register uses last write wins (LWW): it keeps the value with the highest timestamp." auto
       write Ann park
       write Bob zoo
       sync Ann Bob
       sync Bob Ann
       run until messages = none
       expect Ann.value = zoo and converged = yes
-      note "The timestamps tied, and Bob's ID won. Ann's write was silently lost."  # TRY Write at Ann, and send it to Bob. Why does Ann win this time?
+      note "The timestamps tied, and Bob's ID won. Ann's write was silently lost." at Ann try "write at Ann again" "write Ann beach" "sync Ann Bob" why "Last write wins makes the replicas agree by discarding all but one of the concurrent writes."
   - name: Flooding a grid
     id: flooding-a-grid
     description: Each of 25 replicas forwards a new update to its neighbors once.
@@ -76,11 +76,11 @@ scenarios:
       servers 25
       spread flood
       links grid
-      note "Each of 25 replicas forwards a new update to its neighbors once." auto
+      note "An update must reach 25 replicas, but each can talk only to its neighbors. With **flooding**, each forwards it once." at S1 why "Flooding tries every link, so it finds the shortest routes and tolerates failures, at the cost of extra messages." auto
       increment S1
       run until converged = yes
       expect reached = 25 and rounds = 8 and sent = 56
-      note "The update reached all 25 replicas in 8 hops, using 56 messages."  # TRY Update the center. How many hops does it take now?
+      note "The update reached all 25 replicas in 8 hops, using 56 messages." at S25 try "update the center" "increment S13" why "The far corner is 8 links away. Only 24 messages were needed, and the rest were duplicates."
   - name: Gossip among 100 replicas
     id: gossip-among-100-replicas
     description: In each round, every replica that has the update sends it to one random peer.
@@ -94,11 +94,11 @@ scenarios:
       spread gossip
       gossip 30 ms
       increment S1
-      note "In each round, every replica that has the update sends it to one random peer." auto
+      note "Only one of 100 replicas has an update. With **gossip**, every replica that has it tells one random peer per round." at field why "No replica needs to know who has the update, and no single failure can stop it from spreading." auto
       round
       run until converged = yes
       expect rounds = 12
-      note "Gossip reached all 100 replicas in only 12 rounds."  # TRY Set the fanout to 3, make a new update, and count the rounds.
+      note "Gossip reached all 100 replicas in only 12 rounds." at waves try "repeat with a fanout of 3" "fanout 3" "increment S1" why "At first, the number of informed replicas nearly doubles in each round, so gossip takes O(log N) rounds."
 actions:
   - verb: add
     label: Add an item
@@ -255,10 +255,14 @@ events:
     label: "{receiver} merges"
     title: "{receiver} merges the state from {sender}."
     if: converged = no or count(*.seen >= 0) <= 25
-  - {event: eventual.round, tell: never, label: "Round {round}"}
-  - {event: eventual.converged, label: Converged, if: converged = yes}
+  - {event: eventual.round, tell: never, label: "Round {round}", at: [status, field]}
+  - {event: eventual.converged, label: Converged, if: converged = yes, at: [status, field]}
   - {event: eventual.clock_set, label: Clock set}
   - {event: eventual.sent, label: "{sender} sends"}
+  - {event: dial.turned, at: [status, field]}
+  - {event: flaw.switched, at: [status, field]}
+  - {event: network.healed, at: [status, field]}
+  - {event: network.partitioned, at: [status, field]}
 servers-label: Replicas
 situations:
   - id: lost-write
@@ -273,8 +277,9 @@ situations:
     while: converged = yes
     tone: recovery
     label: Converged
-    say: The replicas have converged.
-    why: They have all seen the same updates, so they have the same state.
+    say: "The replicas have **converged**: they have all seen the same updates, so they have the same state."
+    why: "Merging gives the same result in any order, so it does not matter how the updates arrived."
+    at: [status, field]
   - id: conflict
     after: eventual.updated
     if: dial.type = register and {server}.seen = 1 and count(*.seen > 0) >= 2
@@ -288,8 +293,8 @@ situations:
     since: network.partitioned
     tone: trouble
     label: Sides diverge
-    say: The sides of the partition have diverged.
-    why: Each side stays available for updates, but cannot send them to the other.
+    say: "The sides have diverged, because updates cannot cross the partition."
+    why: "Each side stays available by accepting updates on its own."
   - id: diverged
     after: eventual.updated
     if: "{server}.seen = 1 and count(*.seen > 0) = 1"
@@ -312,16 +317,18 @@ situations:
     times: 5
     since: eventual.updated
     label: Redundant messages
-    say: As the update spreads, some messages become redundant.
-    why: A sender does not know who already has the update.
+    say: "Some messages are now redundant, because a sender does not know who already has the update."
+    why: "That redundancy is also what lets an update survive lost messages and crashes."
+    at: [waves, field]
   - id: gossiping
     after: eventual.round
     if: count(*.seen >= 0) > 9
     while: converged = no and dial.spread = gossip
     since: eventual.updated
     label: Gossip begins
-    say: The update spreads by gossip.
-    why: Every replica that receives it passes it on in each later round.
+    say: "The update spreads by gossip: every replica that has it passes it on in each round."
+    why: "Each newly informed replica becomes a sender too, so the spread speeds up."
+    at: [waves, field]
   - id: flooding
     after: eventual.merged
     if: dial.spread = flood and count(*.seen >= 0) > 9
@@ -330,3 +337,35 @@ situations:
     label: First hop
     say: The update floods outward, one hop at a time.
     why: Each replica forwards a new update to its other neighbors once.
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: eventual.sent
+    if: time > 0 and dial.type = register
+    wait-ms: 5000
+    until: messages = none
+    say: "{receiver} now has the value <{receiver}.value>."
+    why: When two replicas merge, the write with the higher timestamp wins.
+    at: "{receiver}"
+  - after: server.crashed
+    if: count(*.seen >= 0) > 2
+    say: "{server} crashes, but the other replicas can keep accepting updates."
+    why: An update is applied locally, so no replica waits for {server}.
+  - after: eventual.updated
+    if: time > 0 and partition = none and converged = no and dial.spread = gossip
+    wait-ms: 2000
+    watch: rounds
+    until: converged = yes
+    tone: recovery
+    say: ["Gossip spread the update between rounds {before} and {after}, and the replicas now agree.", "Gossip has spread the update, and the replicas agree again."]
+    why: Replicas that have seen the same updates have the same state, whatever order the updates arrived in.
+    at: [status, waves, field]
+    otherwise: The replicas have still not converged.
+  - after: eventual.updated
+    if: time > 0 and partition = none and converged = no and dial.spread = flood
+    wait-ms: 2000
+    until: converged = yes
+    tone: recovery
+    say: Flooding has spread the update to all <reached> replicas.
+    why: Replicas that have seen the same updates have the same state, whatever order the updates arrived in.
+    at: [status, waves, field]
+    otherwise: The replicas have still not converged.

@@ -13,11 +13,11 @@ scenarios:
       workload broadcast
       rate 0
       run 1 ms
-      note "Each node runs an example program that you can replace. It spreads values by gossip, telling only its neighbors (thick lines)." auto
+      note "Every node must learn every value, but each talks only to its neighbors, along the thick lines." at n0 why "Each node runs an example program, which you can replace with your own." auto
       broadcast n1 42
       run until count(*.state.values contains 42) = 3
       expect requests = 1
-      note "n1 and n2 are not neighbors, so 42 reached n2 by way of n0."  # TRY Cut off n2, broadcast a value at n1, and then heal the network.
+      note "n1 and n2 are not neighbors, so 42 reached n2 by way of n0. This is **gossip**." at n2 try "broadcast 7 at n2" "broadcast n2 7" why "Each node passes a new value on to its other neighbors."
   - name: Broadcast with message loss
     id: broadcast-with-message-loss
     description: The nodes retransmit each value until their neighbors acknowledge it.
@@ -32,11 +32,11 @@ scenarios:
       rate 0
       loss 20 %
       run 1 ms
-      note "The nodes retransmit each value until their neighbors acknowledge it." auto
+      note "Every node must learn every value, but this network loses 20% of the messages between nodes." at n1 why "A sender is never told about a loss. It can only notice that no acknowledgment arrives." auto
       broadcast n1 42
       run until count(*.state.values contains 42) = 3
       expect time > 500 ms
-      note "Gossip was lost, but retransmission still got the value to every node."  # TRY Raise the message loss to 60%, and broadcast another value.
+      note "Gossip was lost, but **retransmission** still got the value to every node." at n2 try "repeat with 60% loss" "loss 60 %" "broadcast n1 7" why "A node resends each value until its neighbor acknowledges it. Receiving a value twice does no harm."
   - name: Echo
     id: echo
     description: Each node returns whatever its client sends.
@@ -51,11 +51,11 @@ scenarios:
       workload echo
       rate 0
       run 1 ms
-      note "Each node returns whatever its client sends." auto
+      note "Each node is a program that reads and prints lines of JSON. Its simplest task is to echo a client's request." at n0 why "Maelstrom carries the messages between the programs, so you can write a node in any language." auto
       echo n0 hello
       run until pending = 0
       expect succeeded = 1
-      note "n0 read the request as one line of JSON, and printed its reply as another."  # TRY Crash a node, send it a request, and wait for the timeout.
+      note "n0 read the request as one line of JSON, and printed its reply as another." at n0 try "send to a crashed node" "crash n0" "echo n0 hello" why "The reply's in_reply_to field repeats the request's msg_id, so the client can match the two."
   - name: Partitioned counter
     id: partitioned-counter
     description: Both sides of a partition keep counting. When the network heals, the nodes merge their counts.
@@ -69,7 +69,7 @@ scenarios:
       workload g-counter
       rate 0
       run 1 ms
-      note "Both sides of a partition keep counting. When the network heals, the nodes merge their counts." auto
+      note "Three nodes share a counter, and must keep counting even when they cannot reach each other." at n0 why "In a grow-only counter (G-counter), each node counts its own additions, and the total is the sum." auto
       partition n0 n1 | n2
       add n2 4
       run 200 ms
@@ -78,7 +78,7 @@ scenarios:
       heal
       run until same(*.state.value)
       expect n2.state.value = 7
-      note "One side added 4 and the other added 3. After healing, every node has 7."  # TRY Partition the network again, add on both sides, and heal it.
+      note "One side added 4 and the other added 3. After healing, every node has 7." at n2 try "add on both sides again" "partition n0 | n1 n2" "add n0 1" "add n2 2" why "A merge keeps the larger count for each node, so no addition is lost or counted twice."
   - name: Stale read
     id: stale-read
     description: A backup that cannot reach the primary answers from its own replica.
@@ -95,14 +95,14 @@ scenarios:
       run 1 ms
       write n0 x=1
       run 50 ms
-      note "A backup that cannot reach the primary answers from its own replica." auto
+      note "Every read must see the latest write. With this flaw, a backup that cannot reach the primary answers from its own replica." at n2 why "Only the primary, n0, is sure to have the latest value." auto
       partition n0 n1 | n2
       write n0 x=2
       run 50 ms
       read n2 x
       run until pending = 0
       expect n2.response = 1
-      note "The read began after x=2 was acknowledged, so returning 1 is not linearizable."  # TRY Fix the flaw, and read again. n2 now returns an error instead.
+      note "The read began after x=2 was acknowledged, so returning 1 is not **linearizable**." at n2 try "fix the flaw and read again" "flaw stale-fallback off" "read n2 x" why "n2 chose availability over consistency. A correct backup would have returned an error."
 actions:
   - verb: request
     label: Send a request
@@ -210,7 +210,7 @@ rules:
       - text: "if one answers: become a follower"
       - text: "otherwise: become the leader"
 events:
-  - {event: flaw.switched, label: Code changed, title: The nodes now run different code.}
+  - {event: flaw.switched, label: Code changed, title: The nodes now run different code., at: n0}
   - event: maelstrom.requested
     label: "Request to {server}"
     title: ["{client} sends “{request}” to {server}.", "{client} sends a request to {server}."]
@@ -224,18 +224,23 @@ events:
       - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
   - event: maelstrom.recovering
     label: Recovery
+    at: n0
     causes:
       - {after: []}
   - event: maelstrom.checking
     label: Final check
     title: "The clients send a final {type}."
+    at: n0
     causes:
       - {after: []}
   - event: maelstrom.finished
     label: Complete
+    at: n0
     causes:
       - {after: []}
   - {event: maelstrom.failed, label: "{server} fails"}
+  - {event: dial.turned, at: n0}
+  - {event: network.healed, at: n0}
 servers-label: Nodes
 situations:
   - id: gossip-lost
@@ -285,8 +290,8 @@ situations:
     while: partition != none and not same(*.state.value)
     tone: trouble
     label: Counters diverge
-    say: The nodes disagree about the total.
-    why: Each side keeps accepting additions, but no counts cross the partition.
+    say: "The nodes disagree about the total, because no counts cross the partition."
+    why: "Each side stays available by accepting additions on its own."
   - id: counters-agree
     after: maelstrom.received
     follows: counters-differ
@@ -295,3 +300,40 @@ situations:
     label: Counters converge
     say: Every node now has the same total, <n0.state.value>.
     why: The nodes resend all their counts every second, which makes up for lost messages.
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: maelstrom.requested
+    if: "{server}.status = down"
+    wait-ms: 30000
+    until: "{server}.response = timeout"
+    tone: trouble
+    say: "{server} is down, so {client} gets no response and times out."
+    why: A client cannot tell a crashed node from a slow one, so the outcome of its request is unknown.
+    at: "{server}"
+    otherwise: "{client} is still waiting for {server}, which is down."
+  - after: maelstrom.requested
+    if: dial.program = example and dial.workload = broadcast and requests > 1 and dial.rate = 0
+    wait-ms: 20000
+    until: pending = 0 and same(*.state.values)
+    tone: recovery
+    say: Every node now has the same values, after <node-messages> messages between nodes in all.
+    why: Each node passes new values on to its neighbors, and resends them until they are acknowledged.
+    at: "{server}"
+    otherwise: The nodes still do not all have the same values.
+  - after: maelstrom.requested
+    if: dial.workload = g-counter and requests > 2 and dial.rate = 0
+    wait-ms: 100
+    say: "{server}'s total is now <{server}.state.value>."
+    why: A total includes only the additions that the node has heard about, and none cross a partition.
+    at: "{server}"
+  - after: server.crashed
+    say: "{server} crashes, so requests to it will time out."
+    why: Nothing tells the clients or the other nodes. They notice only that responses stop.
+  - after: maelstrom.requested
+    if: dial.workload = lin-kv and flaws = none and dial.rate = 0
+    wait-ms: 6000
+    until: "{server}.response contains error"
+    say: "{server} responds to “{request}” with an error."
+    why: A linearizable store must return an error when it cannot be sure of the latest value.
+    at: "{server}"
+    otherwise: The result of “{request}” at {server} is “<{server}.response>”.

@@ -8,11 +8,11 @@ scenarios:
     rules: [A service receives a request, A service calls another service, A service finishes]
     script: |
       topic observe
-      note "One purchase passes through five services. Its trace is a timeline of the work that each one does." auto
+      note "One purchase passes through five services. To see where its time goes, we need a **trace**: a timeline of their work." at front why "Each service sees only its own part of a request. A shared trace ID ties the parts together." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect trace.1 contains mail and not (critical.1 contains mail)
-      note "The trace shows that the user waited for every service except mail."  # TRY Slow down mail, and send a request. Does the user wait longer?
+      note "The user waited for every service except mail. The work that the response waited for is the **critical path**." at trace try "slow down mail" "slow mail x10" "request" why "Only speeding up work on the critical path can make a request faster."
   - name: Slow service
     id: slow-service
     description: One service and its network links are ten times slower than usual. Follow the critical path to find that service.
@@ -23,11 +23,11 @@ scenarios:
     script: |
       topic observe
       slow stock x10
-      note "One service and its network links are ten times slower than usual. Follow the critical path to find that service." auto
+      note "Purchases have become slow, and the user sees only the front service. Which of the five is to blame?" at front why "A slow service also delays every service that waits for it, so several of them look slow." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect blame.1 = stock
-      note "The front and cart spans are long mainly because they wait for stock."  # TRY Fix stock, and send another request.
+      note "The front and cart spans are long mainly because they wait for stock." at span/3 try "fix stock and repeat" "slow stock x1" "request" why "A span includes the time spent waiting for its children, so look for the span with the most time of its own."
   - name: Missing header
     id: missing-header
     description: The cart service does not propagate the traceparent header, so stock starts a separate trace.
@@ -38,11 +38,11 @@ scenarios:
     script: |
       topic observe
       propagation cart off
-      note "The cart service does not propagate the traceparent header, so stock starts a separate trace." auto
+      note "A trace depends on every service passing on the **traceparent** header, but the cart service drops it." at cart why "The header carries the trace ID. A service that receives none starts a new trace." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect blame.1 = cart and not (trace.1 contains stock)
-      note "The trace has no span for stock, so it blames cart for stock's time."  # TRY Fix cart, and send another request.
+      note "The trace has no span for stock, so it blames cart for stock's time." at cart try "fix cart and repeat" "propagation cart on" "request" why "Time that no child span explains looks like the parent's own work."
   - name: Clock skew
     id: clock-skew
     description: The pay service's clock is 200 ms behind, so the log shows the payment before the order. The tracer also gets the critical path wrong.
@@ -53,11 +53,11 @@ scenarios:
     script: |
       topic observe
       offset pay -200 ms
-      note "The pay service's clock is 200 ms behind, so the log shows the payment before the order. The tracer also gets the critical path wrong." auto
+      note "Each service stamps its log lines with its own clock, and the pay service's clock is 200 ms behind." at pay why "The difference between two machines' clocks is called clock skew." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect log.1 = pay front cart stock mail
-      note "Sorted by timestamp, the log shows the payment before the order."  # TRY Fix pay's clock, and send another request.
+      note "Sorted by timestamp, the log shows the payment before the order." at log try "fix the clock and repeat" "request" "offset pay 0 ms" why "Timestamps from different machines can order events only if the events are further apart than the clock skew."
   - name: Failing payments
     id: failing-payments
     description: Half of all payments start to fail. An alert should page an engineer before the error budget runs out. So far, its windows hold only seconds of traffic.
@@ -72,11 +72,11 @@ scenarios:
       alert burn-rate
       run 8 s
       errors pay 50 %
-      note "Half of all payments start to fail. An alert should page an engineer before the error budget runs out. So far, its windows hold only seconds of traffic." auto
+      note "Half of all payments now fail. An alert must page an engineer before the **error budget**, the failures allowed per month, runs out." at pay why "The alert watches the burn rate: how fast the budget is being spent. So far, its windows hold only seconds of traffic." auto
       run until page = firing
       run 100 ms
       expect budget > 0.99
-      note "The alert paged an engineer while over 99% of the budget was left."  # TRY Fix pay, and watch how slowly the burn rate falls.
+      note "The alert paged an engineer while over 99% of the budget was left." at alert/page try "fix the pay service" "errors pay 0 %" why "A burn rate alert reacts to how fast the budget is shrinking, so a severe outage triggers it early."
 actions:
   - verb: request
     label: Send a request
@@ -226,24 +226,30 @@ events:
     cases:
       - {with: request, label: Service fails, title: "The {service} service fails on request {request}."}
   - {event: observe.gave_up, label: Timeout, title: "The {service} service times out after {time}."}
-  - {event: observe.answered, tell: never, label: Response, title: ["Request {request} ends after {time}.", "The request ends after {time}."]}
-  - {event: observe.refused, tell: never, label: Error, title: ["Request {request} fails after {time}.", "The request fails after {time}."]}
+  - {event: observe.answered, tell: never, label: Response, title: ["Request {request} ends after {time}.", "The request ends after {time}."], at: [users, front]}
+  - {event: observe.refused, tell: never, label: Error, title: ["Request {request} fails after {time}.", "The request fails after {time}."], at: [users, front]}
   - event: observe.paged
     label: Page
     if: page = firing
+    at: [alert/page, users]
     causes:
       - {after: observe.refused}
   - event: observe.ticketed
     label: Ticket
     if: ticket = firing
+    at: [alert/ticket, users]
     causes:
       - {after: observe.refused}
   - event: observe.calmed
     label: Alert resolves
+    at: [alert/page, users]
     causes:
       - {after: [observe.paged, observe.ticketed]}
-  - {event: observe.tried_out, label: Alert tested, title: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}."}
-  - {event: observe.requested, label: "Request {request}"}
+  - {event: observe.tried_out, label: Alert tested, title: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}.", at: [alert/page, users]}
+  - {event: observe.requested, label: "Request {request}", at: [users, front]}
+  - {event: dial.turned, at: ["{server}", users]}
+  - {event: flaw.switched, at: ["{server}", users]}
+  - {event: network.healed, at: ["{server}", users]}
 servers-label: Services
 situations:
   - id: paging
@@ -253,6 +259,7 @@ situations:
     label: Engineer paged
     say: The alert is firing, so an engineer must investigate.
     why: Too many of the requests in its window have failed.
+    at: [alert/page, users]
   - id: broken-trace
     after: observe.torn
     per: service
@@ -260,8 +267,9 @@ situations:
     since: dial.turned
     tone: trouble
     label: Trace breaks
-    say: One request is now split across separate traces.
+    say: "The {service} service gets no trace ID, so it starts a separate trace."
     why: The time spent in {service} no longer appears under the span that called it.
+    at: [trace, "{service}"]
   - id: skewed-log
     after: observe.began
     if: event.service = pay and log.{request} = pay front cart stock
@@ -271,6 +279,7 @@ situations:
     label: Log out of order
     say: The log puts the payment before the order that caused it.
     why: Each service takes timestamps from its own clock, and the clocks disagree.
+    at: [log, pay]
   - id: errors
     after: observe.refused
     while: page = quiet and burn.1m > 1
@@ -281,6 +290,7 @@ situations:
     label: Users see errors
     say: Failed requests have used some of the error budget.
     why: The budget is how many requests may fail. The burn rate is how fast it is spent.
+    at: [budget, users]
   - id: slow-request
     after: observe.answered
     if: took.{request} > 500
@@ -288,6 +298,7 @@ situations:
     label: Bottleneck found
     say: Request {request} was slow, and its trace points to <blame.{request}>.
     why: That service has the most time on the critical path.
+    at: [critical-path, users]
   - id: slow-requests
     after: observe.answered
     if: took.{request} > 500
@@ -298,6 +309,7 @@ situations:
     label: Slow requests
     say: Several requests have taken more than 500 ms.
     why: The critical path of each trace shows which service caused the delay.
+    at: [users, front]
   - id: fast-again
     after: observe.answered
     follows: slow-request
@@ -306,6 +318,7 @@ situations:
     label: Fast again
     say: Request {request} takes only {time}.
     why: Nothing on its critical path held it up for long.
+    at: [users, front]
   - id: long-span
     after: observe.ended
     if: requests = 1 and event.service = stock and stock.p50 > 300
@@ -319,11 +332,12 @@ situations:
     label: Trace starts
     say: A trace follows this request through the services.
     why: "Each service records a span: the start and end of its part of the request."
+    at: [users, front]
   - id: child-span
     after: observe.began
     if: requests = 1 and dial.sampling = all and dial.offset = front 0 ms and event.service = cart and trace.1 = front cart
     label: Child span
-    say: The cart service adds its span to the same trace.
+    say: "The cart service adds its **span**, a record of its own work, to the same trace."
     why: The call from front carried the trace ID in its traceparent header.
   - id: async-call
     after: observe.asked
@@ -337,6 +351,7 @@ situations:
     label: Response
     say: The user gets a response after {time}.
     why: The critical path is the work that the response had to wait for.
+    at: [users, front]
   - id: steady
     after: observe.answered
     if: took.{request} <= 500
@@ -346,3 +361,33 @@ situations:
     label: No errors
     say: Requests are completing without errors.
     why: Each one adds to the metrics, and leaves a trace if it is sampled.
+    at: [users, front]
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: observe.requested
+    if: requests > 1 and dial.arrivals = none
+    wait-ms: 30000
+    until: overall.open = 0
+    watch: overall.failed
+    say: ["Request {request} fails after <took.{request}> ms. Failed requests so far: {after}.", "Request {request} ends after <took.{request}> ms. Its trace blames <blame.{request}> for the largest share.", "Request {request} ends after <took.{request}> ms."]
+    why: The critical path is the work that the response had to wait for. Work outside it adds no latency.
+    at: [critical-path, users]
+    otherwise: Request {request} has had no response for 30 s.
+  - after: dial.turned
+    if: event.dial = errors and dial.arrivals != none and page = firing
+    wait-ms: 5000
+    watch: burn.1m
+    say: ["In 5 s, the one-minute burn rate {changed} from {before} to {after}.", "After 5 s, the one-minute burn rate has not changed."]
+    why: The burn rate is an average over a window, so old failures count until they leave it.
+    at: [alert/page, users]
+  - after: dial.turned
+    if: event.dial = offset and requests = 2 and overall.open = 1
+    wait-ms: 30000
+    until: overall.open = 0
+    say: Sorted by timestamp, the log for request 2 lists <log.2>, in that order.
+    why: The log shows the true order only if the clocks agree closely enough.
+    at: [log, users]
+  - after: server.crashed
+    tone: trouble
+    say: The {server} service crashes, so calls to it cannot succeed.
+    why: A request fails if its response has to wait for that service.

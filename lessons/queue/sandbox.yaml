@@ -13,12 +13,12 @@ scenarios:
       arrivals 3
       service 500 ms
       visibility 3 s
-      note "A producer sends messages in bursts. A queue holds them until one of two consumers is free." auto
+      note "A producer sends messages in bursts, faster than two consumers can process them. A **queue** holds the messages in between." at partition/P1 why "Without a queue, the producer would have to wait for a free consumer, or drop the work." auto
       run until waiting >= 5
       run until waiting = 0
       run 500 ms
       expect available = 1 and latency = 0 ms
-      note "The queue absorbed a burst, and the producer never had to wait."  # TRY Crash a consumer, and watch the backlog grow.
+      note "The queue absorbed a burst, and the producer never had to wait." at partition/P1 try "crash a consumer" "crash W1" why "A queue smooths out bursts, as long as the consumers are faster than the producer on average."
   - name: Consumer crashes
     id: consumer-crashes
     description: W1 crashes before it acknowledges a message, so the queue redelivers it to W2.
@@ -32,13 +32,13 @@ scenarios:
       style queue
       service 800 ms
       visibility 3 s
-      note "W1 crashes before it acknowledges a message, so the queue redelivers it to W2." auto
+      note "A consumer can crash in the middle of a message. So the queue keeps each message until a consumer **acknowledges** it." at W1 why "A delivered message is only hidden. If no acknowledgment arrives within the visibility timeout, it is delivered again." auto
       publish
       run 400 ms
       crash W1
       run until message-state.1 = done and in-flight = 0
       expect receives.1 = 2 and lost = 0
-      note "The crash delayed the message, but did not lose it."  # TRY Set Acknowledge to Before processing, send a message, and crash W2 at once.
+      note "The crash delayed the message, but did not lose it. This is **at-least-once delivery**." at W2 try "acknowledge first, then crash" "acknowledge before" "publish" "acknowledge W2" "crash W2" why "The price is that a message can be processed twice, if its consumer crashes just before acknowledging it."
   - name: Poison message
     id: poison-message
     description: Message 2 always fails, so it moves to the dead-letter queue after three attempts.
@@ -55,11 +55,11 @@ scenarios:
       receives 3
 
       poison 2
-      note "Message 2 always fails, so it moves to the dead-letter queue after three attempts." auto
+      note "A bug makes every attempt to process message 2 fail. How can the queue avoid redelivering this **poison message** forever?" at partition/P1 why "The queue cannot tell a bug from a temporary failure, so it counts each message's deliveries." auto
       run until dead = 1
       run 600 ms
       expect receives.2 = 3
-      note "Message 2 is set aside, so it no longer wastes the consumers' time."  # TRY Fix the bug, and click Redrive to put the message back in the queue.
+      note "After three attempts, message 2 went to the **dead-letter queue**, where it no longer wastes the consumers' time." at dead try "fix the bug and redrive" "cure 2" "redrive" why "The message is kept, so an engineer can fix the bug and then redrive it: put it back in the queue."
   - name: Too few partitions
     id: too-few-partitions
     description: A message's key (k1 to k6) picks one of two partitions. The third consumer stays idle while the backlog grows.
@@ -75,10 +75,10 @@ scenarios:
       keys 6
       arrivals 5
       service 500 ms
-      note "A message's key (k1 to k6) picks one of two partitions. The third consumer stays idle while the backlog grows." auto
+      note "Each message's key picks one of two **partitions**, and each partition has only one consumer. Can a third consumer help?" at W3 why "Giving each partition a single consumer keeps the messages for each key in order." auto
       run until waiting >= 12
       expect W3.message = none
-      note "With only two partitions, the third consumer cannot help."  # TRY Raise Partitions to 6, and watch W3 start working.
+      note "With only two partitions, the third consumer stays idle while the backlog grows." at W3 try "use six partitions" "partitions 6" why "The number of partitions limits how many consumers can work at once. Changing it moves keys, which can reorder their messages."
   - name: Synchronous calls vs. a queue
     id: synchronous-calls-vs-a-queue
     description: W1 slows down. Synchronous calls time out, while the queue only builds a backlog.
@@ -94,12 +94,12 @@ scenarios:
       arrivals 5
 
       run 500 ms
-      note "W1 slows down. Synchronous calls time out, while the queue only builds a backlog." auto
+      note "The same requests go through **synchronous calls** and through a queue. Which design copes better with a slow service?" at W1 why "A caller waits for the whole chain of services. A producer waits only for the queue." auto
       run 500 ms
       slow W1 x50
       run 3500 ms
       expect calls.available < 0.6 and queue.available = 1
-      note "Calls timed out, but the queue accepted every message."  # TRY Fix W1, and watch the backlog drain.
+      note "Calls timed out, but the queue accepted every message." at partition/P1 try "fix W1" "slow W1 x1" why "A queue turns a slowdown into a backlog. The work is late, but the producer sees no errors."
 actions:
   - {verb: publish, label: Send a message}
   - {verb: crash, label: Crash a server}
@@ -264,28 +264,32 @@ rules:
         events: [queue.timed_out]
         values: "call {call}"
 events:
-  - {event: queue.cured, label: Bug fixed}
-  - {event: queue.published, tell: never, label: "Message {message} queued"}
-  - {event: queue.refused, label: "Message {message} rejected", title: "The queue is full and rejects message {message}."}
-  - {event: queue.blocked, label: "Message {message} blocked"}
-  - {event: queue.turned_away, label: Producer gives up}
+  - {event: queue.cured, label: Bug fixed, at: [partition/P1, callers]}
+  - {event: queue.published, tell: never, label: "Message {message} queued", at: [partition/P1, callers]}
+  - {event: queue.refused, label: "Message {message} rejected", title: "The queue is full and rejects message {message}.", at: [partition/P1, callers]}
+  - {event: queue.blocked, label: "Message {message} blocked", at: [partition/P1, callers]}
+  - {event: queue.turned_away, label: Producer gives up, at: [partition/P1, callers]}
   - {event: queue.done, tell: never, label: "Message {message} done"}
   - {event: queue.done_again, label: "Duplicate of {message}"}
   - {event: queue.failed, label: "Message {message} fails"}
-  - {event: queue.shown, label: Visibility timeout, title: "The visibility timeout for message {message} expires."}
-  - {event: queue.dead, label: Dead letter, if: dead >= 1}
-  - {event: queue.redriven, label: Redrive, title: A redrive moves dead letters back to the queue.}
-  - {event: queue.lost, label: "Message {message} lost"}
-  - {event: queue.repartitioned, label: Repartitioned, title: "The partition count changes from {before} to {after}."}
+  - {event: queue.shown, label: Visibility timeout, title: "The visibility timeout for message {message} expires.", say: "{consumer} has not acknowledged message {message} within the **visibility timeout**, so the queue takes it back.", why: "The queue cannot tell a crashed consumer from a slow one."}
+  - {event: queue.dead, label: Dead letter, if: dead >= 1, at: dead, say: "Message {message} has used up its deliveries, so it moves to the dead-letter queue.", why: "The limit is {count}. Setting the message aside lets the consumers spend their time on others."}
+  - {event: queue.redriven, label: Redrive, title: A redrive moves dead letters back to the queue., at: [partition/P1, callers]}
+  - {event: queue.lost, label: "Message {message} lost", at: [partition/P1, callers]}
+  - {event: queue.repartitioned, label: Repartitioned, title: "The partition count changes from {before} to {after}.", at: [partition/P1, callers]}
   - event: queue.out_of_order
     label: Out of order
+    at: [partition/P1, callers]
     causes:
       - {after: queue.taken}
-  - {event: queue.answered, tell: never, label: "Call {call} returns"}
-  - {event: queue.call_failed, label: ["Call {call} fails", "{server} crashes"], title: ["Call {call} fails at {server}.", "Call {call} fails."]}
-  - {event: queue.timed_out, tell: never, label: "Call {call} times out"}
+  - {event: queue.answered, tell: never, label: "Call {call} returns", at: ["{server}", callers]}
+  - {event: queue.call_failed, label: ["Call {call} fails", "{server} crashes"], title: ["Call {call} fails at {server}.", "Call {call} fails."], at: ["{server}", callers]}
+  - {event: queue.timed_out, tell: never, label: "Call {call} times out", at: ["{server}", callers]}
   - {event: queue.taken, label: "Message {message} taken"}
-  - {event: queue.poisoned, label: Poison message}
+  - {event: queue.poisoned, label: Poison message, at: [partition/P1, callers]}
+  - {event: dial.turned, at: [partition/P1, callers]}
+  - {event: flaw.switched, at: [partition/P1, callers]}
+  - {event: queue.called, at: ["{server}", callers]}
 situations:
   - id: timeouts
     after: queue.timed_out
@@ -296,6 +300,7 @@ situations:
     label: Calls time out
     say: Calls time out, while the queue still accepts messages.
     why: A caller waits for the whole chain. A producer waits only for the queue.
+    at: callers
   - id: idle-consumer
     after: queue.published
     if: waiting >= 9
@@ -311,8 +316,9 @@ situations:
     while: queue.waiting >= 1
     tone: trouble
     label: Backlog builds
-    say: The queue is holding a backlog for the consumers.
-    why: For a while, messages arrived faster than they could be processed.
+    say: "Messages have arrived faster than they could be processed, so the queue holds a **backlog**."
+    why: "The backlog shrinks only while the consumers are faster than the producer."
+    at: [partition/P1, callers]
   - id: drained
     after: queue.taken
     follows: backlog
@@ -327,8 +333,8 @@ situations:
     times: 2
     tone: trouble
     label: Fails again
-    say: Message {message} fails again.
-    why: A poison message fails at every consumer, so redelivery cannot help.
+    say: "Message {message} fails again, because redelivery cannot fix a bug."
+    why: "A poison message fails at every consumer."
   - id: redelivered
     after: queue.done
     if: receives.{message} > 1
@@ -351,3 +357,49 @@ situations:
     label: Keeping up
     say: The consumers are keeping up with the producer.
     why: Each takes a message, processes it, and then acknowledges it.
+answers:
+  - after: server.crashed
+    if: dial.acknowledge = before and lost > 0 and dial.arrivals = none
+    tone: trouble
+    say: "{server} crashes. Messages that were acknowledged but never processed: <lost>."
+    why: The queue deletes a message when it is acknowledged, so a crash after that loses it. This is at-most-once delivery.
+  - after: server.crashed
+    if: dial.arrivals != none and dial.style != calls
+    wait-ms: 5000
+    watch: queue.waiting
+    say: ["In the 5 s since {server} crashed, the backlog {changed} from {before} to {after}.", "In the 5 s since {server} crashed, the backlog is unchanged, at <queue.waiting>."]
+    why: A backlog grows when messages arrive faster than the running consumers can process them, and shrinks otherwise.
+    at: [partition/P1, callers]
+  - after: server.restarted
+    if: dial.arrivals != none and dial.style != calls
+    wait-ms: 5000
+    watch: queue.waiting
+    say: ["In the 5 s since {server} restarted, the backlog {changed} from {before} to {after}.", "In the 5 s since {server} restarted, the backlog is unchanged, at <queue.waiting>."]
+    why: A backlog grows when messages arrive faster than the running consumers can process them, and shrinks otherwise.
+    at: [partition/P1, callers]
+  - after: server.slowed
+    if: dial.arrivals != none and dial.style != calls and event.factor = none
+    wait-ms: 5000
+    watch: queue.waiting
+    say: ["In the 5 s since {server} returned to full speed, the backlog {changed} from {before} to {after}.", "In the 5 s since {server} returned to full speed, the backlog is unchanged, at <queue.waiting>."]
+    why: A backlog grows when messages arrive faster than the running consumers can process them, and shrinks otherwise.
+    at: [partition/P1, callers]
+  - after: [dial.turned, queue.repartitioned]
+    if: dial.arrivals != none and dial.style != calls and (event.dial = arrivals or event.dial = service or event.after > 0)
+    wait-ms: 5000
+    watch: queue.waiting
+    say: ["In the 5 s since this change, the backlog {changed} from {before} to {after}.", "In the 5 s since this change, the backlog is unchanged, at <queue.waiting>."]
+    why: A backlog grows when messages arrive faster than the running consumers can process them, and shrinks otherwise.
+    at: [partition/P1, callers]
+  - after: queue.redriven
+    if: event.count > 0
+    say: The dead letters are back in the queue, and the consumers can try them again.
+    why: If the bug is not fixed, they will fail again and return to the dead-letter queue.
+    at: [partition/P1, callers]
+  - after: server.slowed
+    if: dial.arrivals != none and dial.style != calls
+    wait-ms: 5000
+    watch: queue.waiting
+    say: ["In the 5 s since {server} changed speed, the backlog {changed} from {before} to {after}.", "In the 5 s since {server} changed speed, the backlog is unchanged, at <queue.waiting>."]
+    why: A backlog grows when messages arrive faster than the running consumers can process them, and shrinks otherwise.
+    at: [partition/P1, callers]

@@ -14,13 +14,13 @@ scenarios:
       base 200 ms
       attempts 5
       down
-      note "The service is down. The client backs off, waiting twice as long before each new retry." auto
+      note "The service is down, and the client cannot know for how long. How soon should it **retry** a failed call?" at client why "Retrying quickly wastes attempts and adds load. Retrying slowly delays the response once the service is back." auto
       call
       run 2 s
       up
       run until overall.open = 0
       expect goodput = 1 and attempts = 5
-      note "Doubling the delay let five attempts outlast a two-second outage."  # TRY Choose Constant backoff, stop the service, and call again.
+      note "Doubling the delay let five attempts outlast a two-second outage. This is **exponential backoff**." at client try "repeat with constant backoff" "backoff constant" "down" "call" why "The delays were 200, 400, 800, and 1,600 ms. Four constant delays would have covered only 800 ms."
   - name: Flaky service
     id: flaky-service
     description: Some attempts fail, and the clients retry with exponential backoff.
@@ -36,10 +36,10 @@ scenarios:
       arrivals 2
       service 200 ms
       errors 40 %
-      note "Some attempts fail, and the clients retry with exponential backoff." auto
+      note "This service fails 40% of attempts at random. Can **retries** hide that from the users?" at dependency why "If failures are independent, a call fails only when every one of its attempts does." auto
       run 3300 ms
       expect gaveup = 0 and retries >= 3
-      note "No call has failed, but the retries add load and latency."  # TRY Set Maximum attempts to 1, and watch calls fail.
+      note "No call has failed, but the retries add load and latency." at client try "turn off retries" "attempts 1" why "Each retry is one more attempt for the service, and the user waits through every backoff."
   - name: Thundering herd
     id: thundering-herd
     description: Twelve simultaneous calls overflow the queue. Without jitter (random delays), so do their retries.
@@ -55,11 +55,11 @@ scenarios:
       attempts 3
       service 20 ms
       queue 1
-      note "Twelve simultaneous calls overflow the queue. Without jitter (random delays), so do their retries." auto
+      note "Twelve clients call at the same instant, but the service's queue has room for only one. All use the same retry delays." at client why "Clients often fall into step, for example after an outage or at the top of the hour." auto
       call
       run until overall.open = 0
       expect gaveup = 6
-      note "Half of the calls failed, although the service was idle most of the time."  # TRY Add jitter, and call again.
+      note "Half of the calls failed, although the service was idle most of the time." at dependency try "add jitter and call again" "jitter full" "call" why "The clients retried in step. Jitter, a random variation in each delay, would spread them out."
   - name: Retry storm
     id: retry-storm
     description: After a short pause, retries keep the service overloaded.
@@ -76,14 +76,14 @@ scenarios:
       backoff constant
       base 10 ms
       run 1500 ms
-      note "After a short pause, retries keep the service overloaded." auto
+      note "This service runs at half its capacity, and its clients retry after 500 ms. Can it recover from a short pause?" at dependency why "A client that times out sends another attempt, but its first one stays in the service's queue." auto
       run 500 ms
       hang
       run 1500 ms
       up
       run 2500 ms
       expect queue > 100 and load > 50
-      note "The pause is over, but retries keep the service overloaded."  # TRY Add a retry budget, and watch the queue drain.
+      note "The pause is over, but retries keep the service overloaded. This is a **metastable failure**." at dependency try "add a retry budget" "budget 10 %" why "The long queue causes timeouts, and the timeouts cause retries that keep the queue long."
   - name: Retries in every layer
     id: retries-in-every-layer
     description: Three layers with three attempts each turn one call into 27 attempts.
@@ -98,11 +98,11 @@ scenarios:
       attempts 3
       label dependency Database
       down
-      note "Three layers with three attempts each turn one call into 27 attempts." auto
+      note "The database is down, and each of the three layers above it makes up to three attempts. How many reach the database?" at dependency why "Each layer retries on its own, without knowing that the layers below it have already retried." auto
       call
       run until overall.open = 0
       expect attempts = 27
-      note "One call sent 3 × 3 × 3 = 27 attempts to a database that was down."  # TRY Set Maximum attempts to 2, and call again.
+      note "One call sent 3 × 3 × 3 = 27 attempts to a database that was down." at dependency try "allow two attempts each" "attempts 2" "call" why "Retries multiply across layers, so it is best to retry in only one of them."
 actions:
   - verb: call
     label: Make a call
@@ -361,14 +361,21 @@ rules:
         events: [retry.backs_off]
         values: "{delay} before attempt {next}"
 events:
-  - {event: retry.succeeded, label: "Call {call} succeeds"}
-  - {event: retry.crashed, label: Service crashes, title: "The service crashes during call {call}."}
-  - {event: retry.gave_up, tell: never, label: "Call {call} fails", title: "The client gives up on call {call} after attempt {attempts}."}
-  - {event: retry.dependency_down, label: Service down, if: dependency = down}
-  - {event: retry.dependency_up, label: Service up, if: dependency != down and dependency != hangs}
-  - {event: retry.dependency_hangs, label: Service pauses, if: dependency = hangs}
-  - {event: retry.backs_off, label: "Call {call} backs off"}
-  - {event: retry.attempt, label: "Call {call}"}
+  - {event: retry.succeeded, label: "Call {call} succeeds", at: client}
+  - {event: retry.crashed, label: Service crashes, title: "The service crashes during call {call}.", at: dependency}
+  - {event: retry.gave_up, tell: never, label: "Call {call} fails", title: "The client gives up on call {call} after attempt {attempts}.", at: client}
+  - {event: retry.dependency_down, label: Service down, if: dependency = down, at: dependency}
+  - {event: retry.dependency_up, label: Service up, if: dependency != down and dependency != hangs, at: dependency}
+  - {event: retry.dependency_hangs, label: Service pauses, if: dependency = hangs, at: dependency}
+  - {event: retry.backs_off, label: "Call {call} backs off", at: client}
+  - {event: retry.attempt, label: "Call {call}", at: client}
+  - {event: retry.called, at: client}
+  - {event: retry.failed, at: client}
+  - {event: retry.timed_out, at: client}
+  - {event: dial.turned, at: client}
+  - {event: flaw.switched, at: client}
+  - {event: retry.wasted, at: dependency}
+  - {event: retry.dropped, at: dependency}
 situations:
   - id: storm
     after: retry.wasted
@@ -378,8 +385,9 @@ situations:
     since: retry.succeeded
     tone: trouble
     label: Retry storm
-    say: "Retry storm: the service is busy, but no call succeeds."
+    say: "**Retry storm**: the service is busy, but no call succeeds, because every response comes too late."
     why: Attempts time out in the queue, and their retries join the same queue.
+    at: dependency
   - id: budgeted
     after: retry.gave_up
     if: budget-left < 1
@@ -388,6 +396,7 @@ situations:
     label: Retries limited
     say: The retry budget is holding back retries.
     why: The service must still work through the attempts in its queue.
+    at: client
   - id: recovered
     after: retry.succeeded
     follows: storm
@@ -399,6 +408,7 @@ situations:
     label: Storm ends
     say: The storm is over, and calls succeed again.
     why: The queue is short, so responses arrive before the clients time out.
+    at: client
   - id: paused
     after: retry.timed_out
     while: dependency = hangs and dial.arrivals != none
@@ -406,6 +416,7 @@ situations:
     label: Timeouts
     say: The service is paused, so attempts time out.
     why: A client cannot tell a slow service from one that has failed.
+    at: dependency
   - id: too-late
     after: retry.wasted
     follows: paused
@@ -415,14 +426,16 @@ situations:
     label: Late responses
     say: The service is back, but its responses come too late.
     why: Attempts piled up during the pause, and their clients have stopped waiting.
+    at: dependency
   - id: herd
     after: retry.dropped
     if: event.attempt > 1 and dial.clients >= 5 and dial.arrivals = none
     while: overall.open > 0 and (dial.jitter = none or flaws contains no-jitter)
     tone: trouble
     label: Retries collide
-    say: "Thundering herd: the clients retry at the same instant."
-    why: They failed together and waited equally long, so the queue overflows again.
+    say: "**Thundering herd**: the clients failed together and waited equally long, so their retries collide."
+    why: "Without jitter, every client calculates the same delay, and the queue overflows again."
+    at: client
   - id: overflow
     after: retry.dropped
     if: event.attempt = 1 and dial.clients >= 5 and dial.arrivals = none
@@ -431,6 +444,7 @@ situations:
     label: Queue overflows
     say: The clients all call at once, and the queue overflows.
     why: The service rejects every attempt that does not fit.
+    at: dependency
   - id: spread
     after: retry.succeeded
     follows: herd
@@ -440,6 +454,7 @@ situations:
     label: Herd scatters
     say: Jitter spreads out the retries.
     why: Each client waits for a random time, so fewer attempts collide.
+    at: client
   - id: multiplied
     after: retry.attempt
     if: calls = 1 and attempts > 3 and dial.attempts <= 3
@@ -448,12 +463,14 @@ situations:
     label: Retries multiply
     say: Retries multiply from one layer to the next.
     why: Each retry by an upper layer starts a new round of attempts below it.
+    at: [layer/2, client]
   - id: doubles
     after: retry.backs_off
     if: calls = 1 and event.next > 2 and dial.layers = 1 and dial.backoff = exponential and dial.factor = 2 and dial.jitter = none and dial.rest = none and dependency = down and dial.cap >= 30 s and event.delay < 30000 and event.delay > 0
     label: Delay doubles
     say: Another failure doubles the delay to {delay}.
     why: Longer waits put less load on a service that needs time to recover.
+    at: client
   - id: masked
     after: retry.succeeded
     if: event.attempt > 1
@@ -463,6 +480,7 @@ situations:
     label: Errors masked
     say: Retries are hiding the errors from the users.
     why: The errors are random, so another attempt may well succeed.
+    at: client
   - id: saved
     after: retry.succeeded
     if: wasted = 0 and event.attempt > 1 and dial.hedge = none and dial.clients = 1
@@ -471,6 +489,7 @@ situations:
     label: Retry succeeds
     say: Call {call} succeeds on a retry.
     why: The user sees a slower response instead of an error.
+    at: client
   - id: outage
     after: retry.gave_up
     while: dependency = down and dial.arrivals != none
@@ -478,6 +497,7 @@ situations:
     label: Calls fail
     say: The service is down, and calls are failing.
     why: Retries cannot hide an outage that lasts longer than they do.
+    at: dependency
   - id: steady
     after: retry.succeeded
     if: event.attempt = 1 and queue < 5
@@ -487,3 +507,45 @@ situations:
     label: Calls succeed
     say: Calls are succeeding on their first attempt.
     why: While nothing fails, retries add no load.
+    at: client
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: retry.called
+    if: time > 0 and dial.arrivals = none and dial.layers > 1
+    wait-ms: 60000
+    until: overall.open = 0
+    watch: attempts
+    say: ["Retries of this call raised the total number of attempts from {before} to {after}.", The call ended without a retry.]
+    why: Each retry by an upper layer starts a new round of attempts below it.
+    at: dependency
+    otherwise: The call is still open.
+  - after: retry.called
+    if: time > 0 and dial.arrivals = none and overall.open > 0
+    wait-ms: 60000
+    until: overall.open = 0
+    watch: gaveup
+    say: ["The number of failed calls {changed} from {before} to {after}.", "Every open call has now succeeded."]
+    why: A call fails only if none of its attempts succeeds.
+    at: client
+    otherwise: A call is still waiting for a response.
+  - after: dial.turned
+    if: dial.arrivals != none and queue >= 10
+    wait-ms: 10000
+    watch: queue
+    say: ["In the 10 s since this change, the queue length {changed} from {before} to {after}.", "After 10 s, the queue still holds <queue> attempts."]
+    why: The queue drains only when new calls and retries together arrive more slowly than the service can finish them.
+    at: dependency
+  - after: dial.turned
+    if: dial.arrivals != none and (event.dial = attempts or event.dial = errors or event.dial = backoff or event.dial = budget or event.dial = arrivals)
+    wait-ms: 5000
+    watch: gaveup
+    say: ["In the 5 s since this change, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since this change."]
+    why: A call fails only if none of its attempts succeeds.
+    at: client
+  - after: [retry.dependency_down, retry.dependency_hangs]
+    if: dial.arrivals != none
+    wait-ms: 5000
+    watch: gaveup
+    say: ["In the first 5 s of this outage, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the first 5 s of this outage."]
+    why: Retries can hide an outage only if it ends before they run out.
+    at: client

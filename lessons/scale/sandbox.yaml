@@ -14,11 +14,11 @@ scenarios:
       arrivals 27
       run 20 s
       run until waiting = 0
-      note "Three workers can finish 30 jobs per second, and on average only 27 arrive. The system has run for over 20 s. Why do jobs still wait?" auto
+      note "Three workers can finish 30 jobs per second, and on average only 27 arrive. Why would a job ever wait?" at queue why "Arrivals and service times are random, so the average says little about any one second." auto
       run until waiting >= 8
       run until waiting = 0
       expect busy > 0.88 and busy < 0.92 and wait > 250 ms
-      note "At 90% load, bursts are so common that the mean wait exceeds 250 ms."  # TRY Add a fourth worker, reset the measurements, and compare the wait.
+      note "At 90% **utilization**, bursts are so common that the mean wait exceeds 250 ms." at queue try "add a fourth worker" "workers 4" "measure" why "Only the spare 10% of capacity can clear a backlog, so waits grow sharply as utilization nears 100%."
   - name: Separate queues
     id: separate-queues
     description: Each job goes to a random worker. Watch a worker sit idle while jobs wait for another.
@@ -34,11 +34,11 @@ scenarios:
       queues separate
       run 10 s
       run until waiting = 0
-      note "Each job goes to a random worker. Watch a worker sit idle while jobs wait for another." auto
+      note "Each worker has its own queue, and each job joins one at random. Is that as good as one shared queue?" at queue why "The capacity is the same either way, but a job cannot move once it has joined a queue." auto
       run until waiting >= 10
       run until working < 3
       expect waiting > 0
-      note "Jobs waited for one worker while another had nothing to do."  # TRY Change Queues to Shared, and reset the measurements.
+      note "Jobs waited for one worker while another had nothing to do." at queue try "share one queue" "queues shared" "measure" why "With a shared queue, a job waits only if every worker is busy."
   - name: Amdahl's law
     id: amdahls-law
     description: Eight workers share one job, and seven of them wait for its serial part.
@@ -50,11 +50,11 @@ scenarios:
       topic scale
       workers 8
       contention 20 %
-      note "Eight workers share one job, and seven of them wait for its serial part." auto
+      note "Eight workers share one job, but 20% of it is **serial**: only one worker can do that part. How much faster will it finish?" at workers why "Extra workers shorten only the parallel part of a job." auto
       split
       run until split.phase = done
       expect split.speedup > 3.3 and split.speedup < 3.4
-      note "The serial part limits eight workers to a speedup of 3.3."  # TRY Double the workers, and split another job.
+      note "The serial part limits eight workers to a speedup of 3.3. This is **Amdahl's law**." at phase/serial try "double the workers" "workers 16" "split" why "The speedup is 1 / (0.2 + 0.8 / 8). No number of workers can push it past 5."
   - name: All-to-all communication
     id: all-to-all-communication
     description: Every worker sends its result to every other, so adding workers can slow the job down.
@@ -66,11 +66,11 @@ scenarios:
       topic scale
       workers 6
       coherency 10 %
-      note "Every worker sends its result to every other, so adding workers can slow the job down." auto
+      note "Six workers share one job, but each must send its result to all the others. Do more workers still help?" at workers why "Each worker's share of the job shrinks as 1/N, but the number of messages grows as N(N − 1)." auto
       split
       run until split.phase = done
       expect split.speedup < 3
-      note "Six workers spent more time exchanging results than computing them."  # TRY Split a job across only three workers. Is it faster?
+      note "Six workers spent more time exchanging results than computing them, so the speedup is only 1.5." at phase/exchange try "use only three workers" "workers 3" "split" why "Past some point, another worker adds more communication than it saves in computation."
   - name: Closed-loop load test
     id: closed-loop-load-test
     description: The client sends nothing while the worker is stalled, so it measures only one slow job.
@@ -86,12 +86,12 @@ scenarios:
       service 20 ms
       service-distribution constant
       run 5100 ms
-      note "The client sends nothing while the worker is stalled, so it measures only one slow job." auto
+      note "This **closed-loop** load test waits for each response before it sends another job. Can it measure a stall correctly?" at source why "Real users keep arriving during a stall, but a closed-loop client stops sending." auto
       run 110 ms
       stall 1 s
       run 1600 ms
       expect measured.p99 = 20 ms and true.p99 > 900 ms
-      note "The measured p99 is 20 ms, but the corrected p99 is almost a second."  # TRY Stall the worker again, so that over 1% of the samples are slow.
+      note "The measured p99 is 20 ms, but the corrected p99 is almost a second." at truth try "stall the worker again" "stall 1 s" why "The correction adds the jobs that the client should have sent during the stall, each with the wait it would have had."
 actions:
   - verb: job
     label: Send a job
@@ -217,24 +217,31 @@ rules:
 events:
   - event: scale.waits
     label: "Job {job} waits"
+    at: [queue, workers]
     cases:
-      - {with: idle, label: "Job {job} waits", title: "Job {job} waits although W{idle} is idle."}
+      - {with: idle, label: "Job {job} waits", title: "Job {job} waits although W{idle} is idle.", at: [queue, workers]}
   - event: scale.rejected
     tell: never
     label: "Job {job} rejected"
+    at: [queue, workers]
     causes:
       - {after: scale.waits}
-  - {event: scale.stalled, label: Stall}
-  - {event: scale.measured_anew, label: Measurements reset}
-  - {event: scale.swept, label: Sweep, title: "The sweep measures worker counts from {from} to {to}."}
-  - {event: scale.given, label: New measurements}
+  - {event: scale.stalled, label: Stall, at: [service, workers]}
+  - {event: scale.measured_anew, label: Measurements reset, at: [queue, workers]}
+  - {event: scale.swept, label: Sweep, title: "The sweep measures worker counts from {from} to {to}.", at: [queue, workers]}
+  - {event: scale.given, label: New measurements, at: [queue, workers]}
   - event: scale.split_done
     label: Job done
+    at: [summary, workers]
     causes:
       - {after: [scale.parallel, scale.serial]}
-  - {event: scale.serial, label: Serial part}
-  - {event: scale.parallel, label: Parallel part}
-  - {event: scale.began, label: "Job {job} starts"}
+  - {event: scale.serial, label: Serial part, at: [phase/serial, workers]}
+  - {event: scale.parallel, label: Parallel part, at: [phase/parallel, workers], tell: always}
+  - {event: scale.began, label: "Job {job} starts", at: [queue, workers]}
+  - {event: dial.turned, at: [queue, workers]}
+  - {event: flaw.switched, at: [queue, workers]}
+  - {event: scale.finished, at: [service, workers]}
+  - {event: scale.exchange, at: [phase/exchange, workers], tell: always}
 situations:
   - id: overload
     after: scale.waits
@@ -244,14 +251,16 @@ situations:
     label: Overload
     say: The workers cannot keep up with the arrivals.
     why: They have no spare capacity to clear the backlog.
+    at: [queue, workers]
   - id: long-queue
     after: scale.waits
     if: waiting >= 8 and dial.clients = none
     while: waiting >= 1 and predicted.wait != none
     tone: trouble
     label: Backlog builds
-    say: The load is below capacity, but there is a backlog.
+    say: "The average load is below capacity, but a burst has left a backlog."
     why: For a while, jobs arrived faster than they finished. Catching up takes time.
+    at: [queue, workers]
   - id: drained
     after: scale.finished
     follows: [long-queue, overload]
@@ -260,6 +269,7 @@ situations:
     label: Backlog drains
     say: The workers have caught up.
     why: Only spare capacity clears a backlog, so busier workers take longer to recover.
+    at: [queue, workers]
   - id: all-busy
     after: scale.waits
     follows: drained
@@ -267,6 +277,7 @@ situations:
     label: A job waits
     say: Job {job} must wait, because no worker is free.
     why: Jobs arrive at random, so they sometimes come in bursts.
+    at: [queue, workers]
   - id: idle-worker
     after: [scale.waits, scale.finished]
     if: waiting >= 3
@@ -275,6 +286,7 @@ situations:
     label: A worker idles
     say: A worker sits idle while jobs wait for another.
     why: With separate queues, a job cannot move to a free worker.
+    at: [queue, workers]
   - id: one-slow-job
     after: scale.finished
     if: dial.clients = 1 and dial.arrivals = none and dial.pace <= 200 ms and event.time > 500
@@ -282,6 +294,7 @@ situations:
     label: One slow job
     say: The client records one slow job, which took {time}.
     why: It skipped the jobs that it should have sent in the meantime.
+    at: source
   - id: omission
     after: scale.finished
     follows: one-slow-job
@@ -289,8 +302,9 @@ situations:
     while: measured.p99 < 100 and true.p99 > 300
     tone: trouble
     label: Stall is hidden
-    say: "Coordinated omission: the measured p99 is far too low."
-    why: The skipped jobs would have been slow, but they were never measured.
+    say: "The measured p99 is far too low, because the skipped jobs were never measured. This is **coordinated omission**."
+    why: "The client stopped sending exactly when the system was slow."
+    at: [measured, source]
   - id: steady
     after: scale.finished
     while: waiting < 8 and predicted.wait != none and dial.queues = shared and flaws = none
@@ -300,3 +314,33 @@ situations:
     label: Keeping up
     say: The workers are keeping up with the arrivals.
     why: A job waits only if it arrives while every worker is busy.
+    at: [queue, workers]
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: scale.measured_anew
+    if: dial.arrivals != none
+    wait-ms: 20000
+    say: Over the last 20 s, the mean wait was <wait> ms, at <busy%> utilization.
+    why: Waits grow sharply as utilization nears 100%. Separate queues make them longer still.
+    at: [queue, workers]
+  - after: dial.turned
+    if: dial.arrivals != none and (event.dial = workers or event.dial = arrivals or event.dial = queues or event.dial = service)
+    wait-ms: 5000
+    watch: waiting
+    say: ["In the 5 s since this change, the number of waiting jobs {changed} from {before} to {after}.", "After 5 s, the number of waiting jobs is unchanged, at <waiting>."]
+    why: The queue length varies at random. Reset the measurements to compare mean waits.
+    at: [queue, workers]
+  - after: [scale.serial, scale.parallel]
+    if: time > 0
+    wait-ms: 60000
+    until: split.phase = done
+    say: The job finishes in <split.time> ms, a speedup of <split.speedup> over a single worker.
+    why: More workers shorten the parallel part, but not the serial part, and they lengthen any exchange of results.
+    at: [summary, workers]
+    otherwise: The job is still running.
+  - after: scale.stalled
+    if: dial.arrivals = none and true.p99 > 300 and event.time <= 1000
+    wait-ms: 1200
+    say: After this stall, the measured p99 is <measured.p99> ms, and the corrected p99 is <true.p99> ms.
+    why: A closed-loop client records one slow job per stall, so its p99 rises only once those exceed 1% of all jobs.
+    at: [measured, source]

@@ -9,7 +9,7 @@ scenarios:
     script: |
       topic shard
       directory slots
-      note "The data is split among three servers, called shards. Each key hashes to one of 16,384 slots, and each shard owns a range of slots." auto
+      note "The data is split among three servers, called **shards**. How does a client know which one has a key?" at S2 why "Each key hashes to one of 16,384 slots, and each shard owns a range of slots." auto
       put alice 3
       settle
       put bob 4
@@ -19,7 +19,7 @@ scenarios:
       get bob
       run until open = 0
       expect answer = 4 and redirects = 0
-      note "Each key's hash picked its shard, so reading bob involved only one server."  # TRY Add a shard, and see which slots and rows move to it.
+      note "Each key's hash picked its shard, so reading bob involved only one server." at S2 try "add a shard" "add S4" why "Requests for different keys go to different shards, so adding shards adds capacity."
   - name: Adding a shard
     id: adding-a-shard
     description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale.
@@ -39,11 +39,11 @@ scenarios:
       put zoe 1
       put ivan 6
       settle
-      note "A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale." auto
+      note "Three shards own all the slots. To add a fourth, we must **rebalance** the data while moving as few rows as possible." at S2 why "A key's slot never changes. Only whole slots move, together with their rows." auto
       add S4
       run until moving = none and messages = none
       expect slots.S4 = 4096 and rows.S4 = 2 and owner.alice = S4 and cached.C1.alice != S4
-      note "S4 took over a quarter of the slots, so only two of the eight rows moved."  # TRY Read alice. The client's stale routing table causes a redirect.
+      note "S4 took over a quarter of the slots, so only two of the eight rows moved." at S4 try "read alice" "get alice" why "No rows moved between the old shards. The client has not been told, so its routing table is now stale."
   - name: Range scan
     id: range-scan
     description: With range partitioning, a scan queries only the shards whose ranges it overlaps. One of them is slow.
@@ -61,12 +61,12 @@ scenarios:
       put plum 4
       put tomato 5
       settle
-      note "With range partitioning, a scan queries only the shards whose ranges it overlaps. One of them is slow." auto
+      note "With **range partitioning**, each shard holds a range of keys in sorted order. Which shards does a scan need?" at S2 why "Neighboring keys stay together. Hashing would scatter them, so every scan would have to query every shard." auto
       slow S2 x4
       scan a m
       run until scan.state = done
       expect scan.slowest = S2
-      note "The scan skipped S3, but had to wait for its slowest shard, S2."  # TRY Scan a to h, which avoids S2, and compare the latency.
+      note "The scan skipped S3, but had to wait for its slowest shard, S2." at S2 try "scan a to h, avoiding S2" "scan a h" why "A scan is complete only when every shard that it queries has responded."
   - name: Two-phase commit
     id: two-phase-commit
     description: The router coordinates a $10 transfer between accounts on different shards. Both shards must commit, or neither.
@@ -80,11 +80,11 @@ scenarios:
       put ann 100
       put bob 100
       settle
-      note "The router coordinates a $10 transfer between accounts on different shards. Both shards must commit, or neither." auto
+      note "Ann's and Bob's accounts are on different shards. A $10 transfer must change both balances, or neither." at S1 why "In two-phase commit, the router first asks both shards to vote, and then tells them its decision." auto
       put-both ann=90 bob=110
       run until messages = none
       expect transaction = committed and value.ann = 90 and value.bob = 110
-      note "Both shards voted yes, so both balances changed atomically."  # TRY Transfer again, and crash the router as soon as a shard votes.
+      note "Both shards voted yes, so both balances changed atomically. This is **two-phase commit**." at S2 try "crash the router mid-transfer" "put-both ann=80 bob=120" "crash R" why "A shard that votes yes locks its row, and must wait for the coordinator's decision."
   - name: Primary crashes
     id: primary-crashes
     description: Each shard has two replicas. The primary S3 has just crashed, so a read must wait for its follower to take over.
@@ -101,11 +101,11 @@ scenarios:
       put foo 1
       run 100 ms
       crash S3
-      note "Each shard has two replicas. The primary S3 has just crashed, so a read must wait for its follower to take over." auto
+      note "S3, the **primary** for foo, has just crashed. Its follower, S3b, has a copy, but the client does not know that." at S3 why "Only a shard's primary serves requests. A follower suspects a crash when the primary's heartbeats stop." auto
       get foo
       run until open = 0
       expect answer = 1 and primary.S3 = S3b
-      note "S3b took over with a copy of foo, so the read succeeded on a retry."  # TRY Restart S3, and watch it rejoin as a follower.
+      note "S3b took over with a copy of foo, so the read succeeded on a retry. This is **failover**." at S3b try "restart S3" "restart S3" why "A primary waits for its followers before it acknowledges a write, so S3b had every acknowledged write."
 members: shards
 
 actions:
@@ -290,7 +290,7 @@ events:
     title: "{router} starts two-phase commit for transaction {transaction}."
     cases:
       - {flawed: yes, label: Transaction, title: "{router} sends the writes without holding a vote."}
-  - {event: shard.commit_decided, label: Commit, title: "{router} decides to commit transaction {transaction}."}
+  - {event: shard.commit_decided, label: Commit, title: "{router} decides to commit transaction {transaction}.", say: "Every participant voted yes, so {router} logs its decision to commit transaction {transaction}.", why: "The decision must be on disk before any participant is told, so that it survives a crash."}
   - event: shard.abort_decided
     label: Abort
     title: ["{shard} voted no, so {router} aborts transaction {transaction}.", "{router} aborts transaction {transaction}."]
@@ -310,10 +310,14 @@ events:
     label: "{primary} suspected"
     causes:
       - {after: [server.crashed, network.partitioned], since: [server.restarted, network.healed]}
-  - {event: shard.view_decided, label: "Epoch {epoch}", title: "{router} records {primary} as the primary of shard {shard}."}
+  - {event: shard.view_decided, label: "Epoch {epoch}", title: "{router} records {primary} as the primary of shard {shard}.", say: "{router} records {primary} as the primary of shard {shard}, in epoch {epoch}.", why: "The epoch increases with every change of primary or followers, so servers can reject an outdated primary.", at: ["{primary}", "{router}"]}
   - {event: shard.promoted, label: "{server} promoted", if: "role.{server} = primary"}
   - {event: shard.stepped_down, label: "{server} steps down", if: "role.{server} != primary"}
   - {event: shard.requested, label: ["{kind} {key}", Request]}
+  - {event: dial.turned, at: ["{server}", R]}
+  - {event: flaw.switched, at: ["{server}", R]}
+  - {event: network.healed, at: ["{server}", R]}
+  - {event: shard.prepared, tell: always}
 messages:
   - {kind: beat, name: heartbeat}
   - {kind: lead, name: new-primary}
@@ -323,7 +327,7 @@ situations:
     while: blocked != none and flaws = none
     tone: trouble
     label: "{shard} in doubt"
-    say: Two-phase commit is blocked at <blocked>.
+    say: "Two-phase commit is **blocked** at <blocked>, because no decision has arrived from the coordinator."
     why: A shard that has voted yes must keep its row locked until it learns the decision.
   - id: unblocked
     after: [shard.half_written, shard.half_forgotten]
@@ -345,6 +349,7 @@ situations:
     label: "{kind} {key}"
     say: "{key} hashes to slot <slot.{key}>, so the {kind} goes to {shard}."
     why: "{client} keeps its own copy of the router's table of slots."
+    at: "{shard}"
   - id: straggler
     after: shard.scan_counted
     if: event.left = 1
@@ -363,8 +368,9 @@ situations:
     if: moving = none
     tone: recovery
     label: Rebalanced
-    say: Rebalancing is complete.
+    say: "Rebalancing is complete: every move has finished."
     why: Clients keep their old routing tables until a redirect or a timeout corrects them.
+    at: "{target}"
   - id: no-response
     after: shard.timed_out
     tone: trouble
@@ -379,3 +385,40 @@ situations:
     label: "{shard} is down"
     say: "{client} is waiting for {shard}, which is down."
     why: The client does not know about the crash, so it keeps waiting and retrying.
+answers:
+  - after: shard.scan_began
+    if: event.count = 1
+    wait-ms: 10000
+    until: scan.state = done
+    say: This scan needs only <scan.slowest>, and takes <scan.took> ms.
+    why: A scan is as slow as the slowest shard that it queries.
+    at: "{router}"
+    otherwise: The scan has not finished, because a shard has not responded.
+  - after: server.restarted
+    if: dial.replicas > 1 and role.{server} != none
+    wait-ms: 3000
+    until: role.{server} = follower
+    tone: recovery
+    say: "{server} has rejoined its shard as a follower."
+    why: Another replica is the primary, so {server} copies its data from that replica.
+    otherwise: "{server} is running again."
+  - after: server.crashed
+    if: dial.replicas = 1 and state.{server} = down
+    tone: trouble
+    say: "{server} crashes. It has no replica, so its keys are unavailable until it restarts."
+    why: Sharding limits a failure to part of the data, but only replication can hide it.
+  - after: shard.requested
+    if: dial.replicas = 1 and salts = none and moving = none and owner.{key} != {shard}
+    wait-ms: 3000
+    until: open = 0
+    say: "{client}'s routing table was stale: it sent the request to {shard}, but {key} belongs to <owner.{key}>."
+    why: A shard redirects a request for a key that it does not own, and the client then corrects its table.
+    at: "{shard}"
+  - after: server.crashed
+    if: event.server = R
+    wait-ms: 3000
+    until: blocked != none
+    tone: trouble
+    say: With the coordinator down, two-phase commit is **blocked** at <blocked>.
+    why: A shard that has voted yes must keep its row locked until it learns the decision.
+    otherwise: The coordinator is down, but no shard is waiting for its decision.

@@ -11,12 +11,12 @@ scenarios:
     script: |
       topic snapshot
       servers A B C
-      note "Three bank branches must count their $300 while $20 is moving between them. Each records its balance, and then sends the others a marker message." auto
+      note "Three bank branches must count their $300 while money is moving between them. They have no shared clock to count by." at A why "In the Chandy-Lamport algorithm, each branch records its balance, and then sends a marker on every outgoing channel." auto
       transfer B A 20
       snapshot A
       run until snapshot = complete
       expect recorded-total = 300 and recorded-transit = 20
-      note "The recorded balances total $280, and the $20 in transit makes $300."  # TRY Start another snapshot, and drop one of its markers.
+      note "The recorded balances total $280, and the $20 in transit makes $300. This is a **consistent snapshot**." at ledger try "repeat and lose a marker" "snapshot A" "drop marker A->B" why "On each channel, the marker separates the transfers sent before the snapshot from those sent after it."
   - name: A busy bank
     id: a-busy-bank
     description: Four branches keep sending money during the snapshot.
@@ -29,12 +29,12 @@ scenarios:
       topic snapshot
       servers A B C D
       transfer-every 6 ms
-      note "Four branches keep sending money during the snapshot." auto
+      note "Four branches share $400 and never stop sending money. Can a **snapshot** count it all without pausing them?" at B why "Markers travel along with the transfers, and tell each branch which of them belong in the snapshot." auto
       run 20 ms
       snapshot A
       run until snapshot = complete
       expect recorded-total = 400
-      note "The snapshot found all $400, although the transfers never stopped."  # TRY Start another snapshot at a different branch, and compare the totals.
+      note "The snapshot found all $400, although the transfers never stopped." at ledger try "start a snapshot at C" "snapshot C" why "Every dollar is in exactly one recorded balance or one recorded channel."
   - name: Two initiators on a ring
     id: two-initiators-on-a-ring
     description: A and C start the same snapshot. Each process still records once, and each channel carries one marker.
@@ -48,12 +48,12 @@ scenarios:
       topology ring
       transfer B C 30
       transfer D A 10
-      note "A and C start the same snapshot. Each process still records once, and each channel carries one marker." auto
+      note "Any process can start a snapshot, without asking the others. What if two of them start at once?" at A why "A process records its balance only once, either on its own initiative or when its first marker arrives." auto
       snapshot A
       snapshot C
       run until snapshot = complete
       expect recorded-total = 400 and markers = 4
-      note "Two initiators produced one snapshot of $400, using only four markers."  # TRY Start a snapshot at A alone, and follow its marker around the ring.
+      note "Two initiators produced one snapshot of $400, using only four markers." at ledger try "start at A alone" "snapshot A" why "Each process records once and sends one marker per outgoing channel, whoever started the snapshot."
   - name: A single token
     id: a-single-token
     description: In Example 2.1 of Chandy and Lamport's paper, two processes pass one token, shown here as $1. The snapshot finds it exactly once.
@@ -66,12 +66,12 @@ scenarios:
       servers p q
       given p balance=1
       given q balance=0
-      note "In Example 2.1 of Chandy and Lamport's paper, two processes pass one token, shown here as $1. The snapshot finds it exactly once." auto
+      note "Two processes pass a single token, shown as $1. A snapshot must find it exactly once, wherever it is." at p why "This is Example 2.1 of Chandy and Lamport's paper." auto
       transfer p q 1
       snapshot q
       run until snapshot = complete
       expect recorded-total = 1 and recorded-transit = 1
-      note "Neither recorded balance has the token. The snapshot finds it in the channel."  # TRY Start a snapshot at q, and then pass the token to p. Where is it recorded?
+      note "Neither recorded balance has the token. The snapshot finds it in the **channel**." at channel/p-q try "record q before it sends" "snapshot q" "transfer q p 1" why "The token reached q after q had recorded its balance, but before p's marker."
   - name: A state that never occurred
     id: a-state-that-never-occurred
     description: As in Figures 7 and 8 of Chandy and Lamport's paper, p sends first, but the snapshot shows only q's message as sent.
@@ -83,14 +83,14 @@ scenarios:
     script: |
       topic snapshot
       servers p q
-      note "As in Figures 7 and 8 of Chandy and Lamport's paper, p sends first, but the snapshot shows only q's message as sent." auto
+      note "Processes record their balances at different times. Must a snapshot show a state that the system was really in?" at p why "This example follows Figures 7 and 8 of Chandy and Lamport's paper." auto
       snapshot p
       transfer p q 10
       transfer q p 20
       deliver transfer q->p
       run until snapshot = complete
       expect recorded-total = 200 and occurred = no and consistent = yes
-      note "The recorded state never occurred, but it could have if q had sent first."  # TRY Start another snapshot while no money is moving, and compare the states.
+      note "The recorded state never occurred, but it could have if q had sent first." at global-states try "repeat with no money moving" "snapshot p" why "The two sends are concurrent, so no process can tell the real order from the recorded one."
   - name: Channels are not recorded
     id: channels-are-not-recorded
     description: With this flaw, processes record only their balances. The snapshot misses the $20 in transit.
@@ -103,12 +103,12 @@ scenarios:
       topic snapshot
       servers A B C
       flaw no-channel-state
-      note "With this flaw, processes record only their balances. The snapshot misses the $20 in transit." auto
+      note "The bank has $300. With this flaw, a snapshot records only the balances, and ignores the channels between them." at A why "Money in transit has left one balance and has not yet reached the other." auto
       transfer B A 20
       snapshot A
       run until snapshot = complete
       expect recorded-total = 280
-      note "The snapshot shows only $280, because it missed the $20 in transit."  # TRY Step back to “A records $100”, fix the flaw, and continue.
+      note "The snapshot shows only $280, because it missed the $20 in transit." at ledger try "fix the flaw and repeat" "flaw no-channel-state off" "transfer B A 20" "snapshot A" why "A global state includes the messages in every channel, as well as the state of every process."
   - name: A transfer overtakes a marker
     id: a-transfer-overtakes-a-marker
     description: Without FIFO channels, B receives $30 that A sent after its marker. Both recorded balances include that money.
@@ -120,13 +120,13 @@ scenarios:
       topic snapshot
       servers A B
       flaw reordering
-      note "Without FIFO channels, B receives $30 that A sent after its marker. Both recorded balances include that money." auto
+      note "Markers work only on **FIFO** (first in, first out) channels. With this flaw, a transfer can overtake a marker." at channel/A-B why "A receiver assumes that whatever arrives before the marker was sent before the sender recorded its balance." auto
       snapshot A
       delay marker A->B 30 ms
       transfer A B 30
       run until snapshot = complete
       expect recorded-total = 230
-      note "The snapshot shows $230 instead of $200, because it counted $30 twice."  # TRY Step back to “A records $100”, and make the marker arrive right away.
+      note "The snapshot shows $230 instead of $200, because it counted $30 twice." at ledger try "fix the flaw and repeat" "flaw reordering off" "snapshot A" "transfer A B 30" why "A recorded its balance before sending the $30, and B recorded its own after receiving it."
   - name: Markers are sent late
     id: markers-are-sent-late
     description: With this flaw, A sends $25 after it records its balance but before its markers. The snapshot counts the money twice.
@@ -138,12 +138,12 @@ scenarios:
       topic snapshot
       servers A B C
       flaw late-marker
-      note "With this flaw, A sends $25 after it records its balance but before its markers. The snapshot counts the money twice." auto
+      note "A process must send its markers right after it records its balance. With this flaw, it sends them later." at A why "A transfer sent in between travels ahead of the marker, so it looks like part of the past." auto
       snapshot A
       transfer A B 25
       run until snapshot = complete
       expect recorded-total = 325
-      note "The snapshot shows $325 instead of $300, because it counted $25 twice."  # TRY Step back to “A records $100”, and send A's markers before the transfer.
+      note "The snapshot shows $325 instead of $300, because it counted $25 twice." at ledger try "fix the flaw and repeat" "flaw late-marker off" "transfer A B 25" "snapshot A" why "A recorded its balance before sending the $25, and B recorded its own after receiving it."
 actions:
   - verb: snapshot
     label: Start a snapshot
@@ -237,11 +237,15 @@ events:
     label: "{process} records ${balance}"
     title: "{process} records its balance, ${balance}."
     if: "{process}.status != unrecorded"
+    say: "{all} each record their balance."
   - {event: snapshot.transfer_recorded, label: "${amount} in transit"}
   - {event: snapshot.transfer_missed, label: "${amount} missed"}
   - {event: snapshot.overtaken, label: Overtaken, title: "A message from {from} to {to} overtakes an earlier one."}
-  - {event: snapshot.complete, label: Snapshot complete, title: "The snapshot is complete, with a total of ${total}.", if: snapshot = complete}
+  - {event: snapshot.complete, label: Snapshot complete, title: "The snapshot is complete, with a total of ${total}.", if: snapshot = complete, at: [ledger, global-states]}
   - {event: snapshot.transfer_sent, tell: never, label: "{process} sends ${amount}"}
+  - {event: dial.turned, at: [ledger, global-states]}
+  - {event: flaw.switched, at: [ledger, global-states]}
+  - {event: network.healed, at: [ledger, global-states]}
 servers-label: Processes
 situations:
   - id: stuck
@@ -249,8 +253,8 @@ situations:
     while: snapshot = stuck
     tone: trouble
     label: Snapshot stuck
-    say: The snapshot cannot finish.
-    why: A process still needs a marker, but no more markers are on their way.
+    say: "The snapshot cannot finish, because a process needs a marker that is not on its way."
+    why: "The Chandy-Lamport algorithm assumes that no process crashes and no message is lost."
   - id: recovered
     after: snapshot.complete
     follows: stuck
@@ -258,13 +262,14 @@ situations:
     label: Snapshot complete
     say: This time, the snapshot finishes, with a total of ${total}.
     why: A marker has arrived on every channel.
+    at: [ledger, global-states]
   - id: caught
     after: snapshot.transfer_recorded
     if: flaws = none and dial.duplicate = 0 %
     times: 1
     since: snapshot.complete
     label: "${amount} in transit"
-    say: Neither recorded balance will include this ${amount}.
+    say: "{process} records this ${amount} as **in transit**, because neither recorded balance will include it."
     why: It arrived after {process} recorded its balance and before {from}'s marker, so it was in transit.
   - id: all-recorded
     after: snapshot.state_recorded
@@ -285,3 +290,26 @@ situations:
     label: Money moves
     say: Money keeps moving between the processes.
     why: Adding up the balances alone would miss any money in transit.
+# Conditions on the time or on a count leave a run's first operations to be told step by step.
+answers:
+  - after: [snapshot.state_recorded, snapshot.transfer_sent]
+    if: time > 30 and snapshot = running
+    wait-ms: 10000
+    until: snapshot = complete or snapshot = stuck
+    while: snapshot = complete
+    say: "The snapshot totals $<recorded-total>: $<recorded-balances> in balances and $<recorded-transit> in transit."
+    why: The bank has $<total>. A consistent snapshot counts every dollar once, in a balance or in a channel.
+    at: [ledger, global-states]
+  - after: [network.dropped, server.crashed]
+    if: snapshot = running or snapshot = stuck
+    wait-ms: 10000
+    until: snapshot = stuck
+    tone: trouble
+    say: The snapshot cannot finish, because a process needs a marker that is not on its way.
+    why: The Chandy-Lamport algorithm assumes that no process crashes and no message is lost.
+    at: [ledger, global-states]
+    otherwise: No marker is missing so far. The recorded total is $<recorded-total>.
+  - after: server.crashed
+    tone: trouble
+    say: "{server} crashes, so no new snapshot can finish while it is down."
+    why: Every process must record its balance and send its markers.

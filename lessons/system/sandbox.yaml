@@ -14,12 +14,12 @@ scenarios:
       service 200 ms
       timeout 600 ms
       run 400 ms
-      note "Server S2 is about to stop responding. A call with no response after 600 ms is retried, and may go to any server." auto
+      note "A server can hang without reporting an error. These clients wait 600 ms for a response, and then **retry**." at clients why "A retry goes through the load balancer again, so it may reach any server." auto
       run 100 ms
       hang S2
       run 5 s
       expect gaveup = 0 and overall.p95 > 900 ms
-      note "No call failed, but the p95 latency rose from 200 ms to over 900 ms."  # TRY Set Maximum attempts to 1, and watch calls fail.
+      note "No call failed, but the p95 latency rose from 200 ms to over 900 ms." at S2 try "turn off retries" "attempts 1" why "Every attempt that goes to S2 costs a full timeout before the client can retry."
   - name: Online store
     id: online-store
     description: Calls become orders, which pass through a queue into three database shards.
@@ -37,11 +37,11 @@ scenarios:
       replicas 2
       visibility 2 s
       work 200 ms
-      note "Calls become orders, which pass through a queue into three database shards." auto
+      note "An online store must respond quickly, even if its database is slow. So its servers put each order in a **queue**." at queue why "Consumers take orders from the queue and write them to three database shards." auto
       call
       run until orders.stored >= 10
       expect gaveup = 0
-      note "Customers got their responses without waiting for the database."  # TRY Crash D1, and watch its follower take over.
+      note "Customers got their responses without waiting for the database." at clients try "crash D1" "crash D1" why "A call returns as soon as its order is queued. The order is stored later."
   - name: Retry storm
     id: retry-storm
     description: A three-second spike fills the queues, and retries keep them full after it ends.
@@ -58,14 +58,14 @@ scenarios:
       timeout 1 s
       arrivals 20
       run 1500 ms
-      note "A three-second spike fills the queues, and retries keep them full after it ends." auto
+      note "These servers can finish 30 requests per second, and get 20. Can they recover from a short spike in traffic?" at balancer why "A client that times out sends another request, but its first one stays in a server's queue." auto
       run 500 ms
       arrivals 60
       run 3 s
       arrivals 20
       run 4 s
       expect goodput.rate = 0 and load > 40
-      note "The spike is over, but retries keep the servers overloaded."  # TRY Shed late requests, and watch calls succeed again.
+      note "The spike is over, but retries keep the servers overloaded. This is a **metastable failure**." at balancer try "shed late requests" "shed deadline" why "The long queues cause timeouts, and the timeouts cause retries that keep the queues long."
   - name: Shard goes down
     id: shard-goes-down
     description: Both replicas of a shard crash. Orders pile up, but customers see no errors.
@@ -83,13 +83,13 @@ scenarios:
       replicas 2
       visibility 2 s
       run 1500 ms
-      note "Both replicas of a shard crash. Orders pile up, but customers see no errors." auto
+      note "Orders wait in a queue until a shard stores them. If a whole shard goes down, will customers notice?" at D2 why "Each shard has two replicas, so it survives one crash but not two." auto
       run 500 ms
       crash D2
       crash D2b
       run until orders.open >= 17
       expect gaveup = 0
-      note "Every call succeeded, but the orders are piling up in the queue."  # TRY Restart both replicas, and watch the backlog drain.
+      note "Every call succeeded, but the orders are piling up in the queue." at queue try "restart both replicas" "restart D2" "restart D2b" why "A queue hides an outage from customers, and from any alert that watches only errors."
   - name: Night shift
     id: night-shift
     description: You are on call until 06:00, and one incident follows another.
@@ -108,10 +108,10 @@ scenarios:
       visibility 2 s
       night
       run 4500 ms
-      note "You are on call until 06:00, and one incident follows another." auto
+      note "You are on call for this store until 06:00. Keep calls succeeding and orders flowing, whatever fails." at clock why "Timeouts, retries, the queue, and replicas each hide a different kind of failure." auto
       run 11 s
       expect available > 0.98 and count(role.* = primary) = 3
-      note "After three incidents, over 98% of calls have still succeeded."  # TRY Set Maximum deliveries to 2 to get rid of the poison order, and play on.
+      note "After three incidents, over 98% of calls have still succeeded." at dashboard/availability try "set the poison order aside" "receives 2" why "Retries hid the hung server, and a follower replaced D3. The poison order is still being redelivered."
 actions:
   - {verb: call, label: Make a call}
   - {verb: crash, label: Crash a server}
@@ -476,39 +476,56 @@ rules:
 events:
   - event: system.incident
     label: ["Incident at {server}", Incident]
+    at: ["{server}", queue, clock]
     causes:
       - {after: []}
-  - {event: system.evening, label: Shift begins}
+  - {event: system.evening, label: Shift begins, at: [clock, clients]}
   - event: system.morning
     label: Shift ends
+    at: [clock, clients]
     causes:
       - {after: []}
   - event: breaker.opened
     if: state = open
+    at: [breaker, clients]
     causes:
       - {after: [retry.failed, retry.timed_out, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}
   - {event: balance.picked, say: "Call {call} goes to {server}, as request {request}."}
   - event: breaker.closed
+    at: [breaker, clients]
     causes:
       - {after: retry.succeeded}
   - event: balance.hung
+    tell: never
     causes:
       - {after: system.incident}
   - event: server.crashed
+    tell: never
+    say: "{all} crash."
     causes:
       - {after: system.incident}
   - event: shard.view_decided
+    tell: never
     causes:
       - {after: shard.suspected}
   - {event: queue.published, tell: never}
   - {event: network.lost, tell: never}
-  - {event: retry.gave_up, tell: never}
+  - {event: retry.gave_up, tell: never, at: ["{server}", clients]}
   - {event: queue.done, tell: never}
   - {event: queue.failed, tell: never}
   - {event: queue.shown, tell: never}
   - {event: shard.answered, tell: never}
   - {event: shard.gave_up, tell: never}
   - {event: shard.cache_healed, tell: never}
+  - {event: dial.turned, at: ["{server}", clients]}
+  - {event: flaw.switched, at: ["{server}", clients]}
+  - {event: network.healed, at: ["{server}", clients]}
+  - {event: retry.called, at: ["{server}", clients]}
+  - {event: retry.attempt, at: ["{server}", clients]}
+  - {event: breaker.half_opened, at: [breaker, clients]}
+  - {event: queue.dead, at: queue}
+  - {event: queue.refused, at: queue}
+  - {event: queue.poisoned, at: queue}
 situations:
   - id: storm
     after: retry.wasted
@@ -518,8 +535,9 @@ situations:
     since: [retry.succeeded, breaker.opened, dial.turned]
     tone: trouble
     label: Retry storm
-    say: "Retry storm: the servers are busy, but no call succeeds."
+    say: "**Retry storm**: the servers are busy, but no call succeeds, because every response comes too late."
     why: Requests time out in the queues, and their retries join the same queues.
+    at: balancer
   - id: overload
     after: balance.queued
     if: count(queue.* < 6) = 0
@@ -539,6 +557,7 @@ situations:
     label: Spike begins
     say: Calls now arrive faster than the servers can finish them.
     why: At 100 ms per request, a server can finish only 10 per second.
+    at: balancer
   - id: recovered
     after: retry.succeeded
     follows: storm
@@ -549,6 +568,7 @@ situations:
     label: Goodput returns
     say: Calls are succeeding again.
     why: The servers now respond before the clients time out.
+    at: clients
   - id: failing-fast
     after: [system.attempt_refused, system.call_refused]
     while: state = open
@@ -556,6 +576,7 @@ situations:
     label: Failing fast
     say: The open breaker keeps new attempts from the servers.
     why: Failing fast gives the servers time to recover.
+    at: [breaker, clients]
   - id: backlog
     after: queue.published
     if: orders.open >= 15
@@ -565,6 +586,7 @@ situations:
     label: Orders pile up
     say: A backlog of orders is waiting to be stored.
     why: Customers do not notice, because a call returns once its order is queued.
+    at: queue
   - id: stuck
     after: network.lost
     if: (event.from = W1 or event.from = W2) and role.{to} = down
@@ -575,6 +597,7 @@ situations:
     label: Writes fail
     say: The consumers cannot write to {to}, which is down.
     why: A consumer that tries is stuck until it gives up, and takes no other orders.
+    at: "{to}"
   - id: drained
     after: system.stored
     follows: backlog
@@ -583,6 +606,7 @@ situations:
     label: Backlog drained
     say: The consumers have caught up with the orders.
     why: The queue held the backlog until they could handle it.
+    at: queue
   - id: poison
     after: system.not_stored
     times: 3
@@ -600,6 +624,7 @@ situations:
     label: Failure masked
     say: A server is hung, but calls succeed on a retry.
     why: When an attempt goes to the hung server, the client must wait for a timeout before it retries.
+    at: clients
   - id: timeout
     after: retry.timed_out
     if: count(state.* = hangs) > 0 and dial.attempts > 1
@@ -608,6 +633,7 @@ situations:
     label: First timeout
     say: Call {call} gets no response, so its attempt times out.
     why: The client abandons that request (×), because a hung server might never respond.
+    at: clients
   - id: saved
     after: retry.succeeded
     if: event.attempt > 1 and wasted = 0
@@ -616,12 +642,14 @@ situations:
     label: Retry succeeds
     say: Call {call} succeeds on a retry.
     why: The user sees a slower response instead of an error.
+    at: clients
   - id: first-order
     after: queue.published
     if: event.message = 1
     label: Order queued
     say: A server queues the first order and responds at once.
     why: A consumer will write the order to the database later.
+    at: queue
   - id: first-stored
     after: system.stored
     times: 1
@@ -637,6 +665,7 @@ situations:
     label: Steady flow
     say: Orders flow through the queue into the shards.
     why: The consumers are keeping up, so the backlog is small.
+    at: queue
   - id: steady
     after: retry.succeeded
     while: goodput.rate > 0
@@ -646,3 +675,72 @@ situations:
     label: Calls succeed
     say: Calls are succeeding on their first attempt.
     why: While nothing fails, there is nothing to retry.
+    at: clients
+answers:
+  - after: dial.turned
+    if: dial.arrivals != none and goodput.rate = 0 and count(queue.* >= 3) > 0
+    wait-ms: 20000
+    until: goodput.rate > 2
+    tone: recovery
+    say: "Calls are succeeding again: <goodput.rate> of them in the last second."
+    why: A call succeeds only if a server responds before the client times out.
+    at: clients
+    otherwise: After 20 s, almost no calls are succeeding yet.
+  - after: server.crashed
+    if: role.{server} = down and role.{server}b = follower
+    wait-ms: 5000
+    until: role.{server}b = primary
+    tone: recovery
+    say: "{server} has crashed, and its follower has taken over as the primary."
+    why: The follower noticed that the heartbeats had stopped. Meanwhile, orders for this shard had to wait.
+    at: "{server}b"
+    otherwise: "{server} has crashed, and its follower has not taken over."
+  - after: server.restarted
+    if: dial.arrivals != none and orders.open >= 6
+    wait-ms: 5000
+    watch: orders.open
+    say: ["In the 5 s since {server} restarted, the backlog {changed} from {before} to {after} orders.", "After 5 s, the backlog is still <orders.open> orders."]
+    why: The backlog drains only while the consumers store orders faster than new ones arrive.
+    at: queue
+  - after: dial.turned
+    if: dial.arrivals != none and event.dial = receives
+    wait-ms: 5000
+    watch: orders.dead
+    say: ["The number of orders in the dead-letter queue {changed} from {before} to {after}.", "In 5 s, no order has moved to the dead-letter queue."]
+    why: An order that reaches the delivery limit is set aside, so it no longer occupies a consumer.
+    at: queue
+  - after: dial.turned
+    if: dial.arrivals != none and (event.dial = consumers or event.dial = work or event.dial = limit) and dial.shards != none
+    wait-ms: 5000
+    watch: orders.open
+    say: ["In the 5 s since this change, the backlog {changed} from {before} to {after}.", "After 5 s, the backlog is unchanged, at <orders.open>."]
+    why: The backlog drains only while the consumers store orders faster than new ones arrive.
+    at: queue
+  - after: dial.turned
+    if: dial.arrivals != none and event.dial != arrivals
+    wait-ms: 5000
+    watch: gaveup
+    say: ["In the 5 s since this change, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since this change."]
+    why: A call fails only if none of its attempts gets a successful response in time.
+    at: clients
+  - after: server.crashed
+    if: dial.arrivals != none and state.{server} = crashed
+    wait-ms: 5000
+    watch: gaveup
+    say: ["In the 5 s since {server} crashed, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since {server} crashed."]
+    why: A call fails only if none of its attempts gets a successful response in time.
+    at: "{server}"
+  - after: server.crashed
+    if: dial.arrivals != none and dial.shards != none
+    wait-ms: 5000
+    watch: orders.open
+    say: ["In the 5 s since {server} crashed, the backlog of orders {changed} from {before} to {after}.", "{server} has been down for 5 s, and the backlog of orders is unchanged, at <orders.open>."]
+    why: Orders pile up only if the consumers store them more slowly than they arrive.
+    at: queue
+  - after: balance.hung
+    if: dial.arrivals != none
+    wait-ms: 5000
+    watch: gaveup
+    say: ["In the 5 s since {server} hung, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since {server} hung."]
+    why: A call fails only if none of its attempts gets a successful response in time.
+    at: "{server}"
