@@ -239,7 +239,7 @@ std::list<Sandbox>& sandboxVersions(const std::string& topic) {
 Sandbox readSandboxFile(std::string_view text, Faults& faults) {
     constexpr std::size_t maxKilobytes = 2048;
     if (text.empty()) return {};
-    const auto node = readYaml(text, {}, faults, maxKilobytes);
+    const auto node = readYaml(text, {}, faults, maxKilobytes, true);
     if (!node) return {};
     Fields file(*node, "a sandbox file", faults);
     Sandbox sandbox{

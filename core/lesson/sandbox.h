@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "kernel/cause_rule.h"
+#include "kernel/time.h"
 #include "lesson/lesson.h"
 
 namespace lockstep::lesson {

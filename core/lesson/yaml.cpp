@@ -262,7 +262,8 @@ const YamlField* YamlNode::find(std::string_view key) const {
 }
 
 std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
-                                 Faults& faults, std::size_t maxKilobytes) {
+                                 Faults& faults, std::size_t maxKilobytes,
+                                 bool allowsLists) {
     if (text.size() > maxKilobytes * 1024) {
         faults.add(origin.place({1, 1}),
                    text::message(
@@ -271,7 +272,7 @@ std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
         return {};
     }
     const std::string plain = withPlainYamlSyntax(text);
-    MaskedYaml masked(plain);
+    MaskedYaml masked(plain, allowsLists);
     Builder builder(
         masked, origin, faults,
         maximumNodes * std::max<std::size_t>(1, maxKilobytes / 512));

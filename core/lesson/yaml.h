@@ -39,10 +39,12 @@ struct YamlField {
 
 inline constexpr std::size_t maxYamlKilobytes = 64;
 
-// Reads one document. Nothing if it cannot be read; the faults say why.
+// Reads one document. Nothing if it cannot be read; the faults say why. A
+// text field such as `label` takes "[a, b]" as text, unless `allowsLists`.
 std::optional<YamlNode> readYaml(std::string_view text, Origin origin,
                                  Faults& faults,
-                                 std::size_t maxKilobytes = maxYamlKilobytes);
+                                 std::size_t maxKilobytes = maxYamlKilobytes,
+                                 bool allowsLists = false);
 
 // Reads the fields of a map by name and kind, and tells what is missing, of
 // the wrong kind, out of range or unknown.

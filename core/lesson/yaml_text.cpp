@@ -31,7 +31,8 @@ bool holdsProseList(std::string_view key) {
 
 class ProseFinder {
 public:
-    explicit ProseFinder(std::string_view yaml) : text_(yaml) {}
+    ProseFinder(std::string_view yaml, bool allowsLists)
+        : text_(yaml), allowsLists_(allowsLists) {}
 
     std::vector<std::string_view> find() {
         while (line_ < text_.size()) {
@@ -87,7 +88,12 @@ private:
         const std::string_view key = keyAt(start);
         if (key.empty()) return readValue(start, column, false);
         const std::size_t value = skip(start + key.size() + 1, " ");
-        if (!holdsProseList(key)) {
+        const bool isFlowList = at(value) == '[' &&
+                                (allowsLists_ || holdsProseList(key)) &&
+                                isFinished(endOfFlow(value));
+        if (isFlowList) {
+            readValue(value, column, false);
+        } else if (!holdsProseList(key)) {
             const bool isFigureText =
                 isAnyOf(key, {"alt", "caption", "heading", "question"});
             readValue(value, column, holdsProse(key) || isFigureText);
@@ -95,9 +101,7 @@ private:
         } else if (isFinished(value)) {
             listColumn_ = column;
         } else {
-            const bool isList =
-                at(value) == '[' && isFinished(endOfFlow(value));
-            readValue(value, column, !isList);
+            readValue(value, column, true);
         }
     }
 
@@ -215,6 +219,7 @@ private:
     }
 
     std::string_view text_;
+    bool allowsLists_;
     std::vector<std::string_view> prose_;
     std::size_t line_ = 0;
     std::optional<std::size_t> listColumn_;  // of the open list of prose
@@ -222,8 +227,8 @@ private:
 
 }  // namespace
 
-MaskedYaml::MaskedYaml(std::string_view yaml)
-    : prose_(ProseFinder(yaml).find()) {
+MaskedYaml::MaskedYaml(std::string_view yaml, bool allowsLists)
+    : prose_(ProseFinder(yaml, allowsLists).find()) {
     std::size_t copied = 0;
     for (const std::string_view line : prose_) {
         const auto start = static_cast<std::size_t>(line.data() - yaml.data());

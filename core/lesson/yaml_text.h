@@ -14,8 +14,8 @@ namespace lockstep::lesson {
 // value keeps its line and column, so error locations stay correct.
 class MaskedYaml {
 public:
-    // `yaml` must outlive this object.
-    explicit MaskedYaml(std::string_view yaml);
+    // `yaml` must outlive this object. See readYaml() for `allowsLists`.
+    MaskedYaml(std::string_view yaml, bool allowsLists);
 
     const std::string& text() const { return text_; }
     // Puts the prose back. Pass the scalars in the order of the document.
