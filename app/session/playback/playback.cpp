@@ -6,10 +6,28 @@
 #include <cmath>
 #include <utility>
 
+#include "kernel/step_trace.h"
 #include "session/playback/cue_table.h"
 #include "session/playback/cue_words.h"
 
 namespace lockstep::session {
+namespace {
+
+// From the current step on, and at most `last`.
+Step lastStepWhile(const std::string& text, const Timeline& timeline, Step last) {
+    std::vector<Fault> ignored;  // reading the script has reported them
+    const auto condition = script::readExpression(text, 1, ignored);
+    StepTrace trace(timeline, timeline.step());
+    const auto facts = [&](const Glob& glob, const FactSink& sink) {
+        if (glob.matches("time")) sink("time", Value(trace.world().now()));
+        trace.world().visitFacts(glob, sink);
+    };
+    while (condition && trace.last() < last && trace.extend())
+        if (!condition->holds(facts)) return trace.last() - 1;
+    return last;
+}
+
+}  // namespace
 
 bool anythingInFlight(const AnyWorld& world) {
     bool any = false;
@@ -123,6 +141,12 @@ void Playback::pause() {
     if (wasMoving) cueChanged.notify();
 }
 
+void Playback::rest() {
+    const bool isStepping = mode_ == Mode::paused;
+    pause();
+    if (!isStepping) setMode(Mode::resting);
+}
+
 void Playback::suspend() {
     if (mode_ != Mode::paused && !std::exchange(isSuspended_, true)) changed.notify();
 }
@@ -150,9 +174,12 @@ void Playback::moveSilently(int branch, Step step, Time time) {
     const bool wasOwn = std::exchange(isOwnMove_, true);
     if (branch != timeline().branch() || step != timeline().step() || time < run_.shownTime())
         run_.goTo(branch, step);
-    if (step > timeline().step())
-        run_.advance(Time::max(), static_cast<int>(step - timeline().step()));
-    run_.showTime(time);
+    // The table cannot know of a violation in steps that are not recorded yet.
+    const std::uint32_t violated = timeline().brokenSoFar();
+    run_.advanceWhile(
+        [&](auto) { return timeline().step() < step && timeline().brokenSoFar() == violated; },
+        true);
+    if (timeline().step() == step) run_.showTime(time);
     isOwnMove_ = wasOwn;
 }
 
@@ -280,6 +307,7 @@ void Playback::keepRunning() {
     // Next still has something to show.
     for (Step step = here + 1; isSteady && step <= last; ++step)
         if (run_.cues().situationAt(step) != situation) last = step - 1;
+    if (!isSteady) last = lastStepWhile(cue_->options.condition, timeline(), last);
     Cue end{Cue::Source::step, timeline().branch(), std::max(last, here), run_.shownTime()};
     if (action != actions.end() && last + 1 == *action) end.time = timeline().timeAt(*action);
     std::vector<Beat> beats = evenBeats(timeline(), here, run_.shownTime(), end, pace());

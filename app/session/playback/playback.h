@@ -54,6 +54,8 @@ public:
     // --- Playing.
     void play();
     void pause();
+    // Like pause(), but the next action still gets its answer.
+    void rest();
     void toggle() { mode_ == Mode::playing || isOnRoute() ? pause() : play(); }
     // Freezes the picture while a menu is open, without changing the mode.
     void suspend();
@@ -66,6 +68,7 @@ public:
 
     // Tokens finish their way after a pause or a single step, so that a paused picture is a still.
     bool isAnimating() const;
+    bool isMoving() const { return leg_ || clock_.isMoving(); }  // false while Play rests
     void tick(double seconds);
     const figures::Animation& animation() const { return clock_.animation(); }
     // See TopicFigures for both.

@@ -85,8 +85,10 @@ std::optional<Cue> Playback::previousCue() const {
     const PlacedNotes& notes = table.notes();
     const Cue* shown = cue();
     if (shown && shown->source == Cue::Source::note) {
-        if (shown->noteIndex == 0) return std::nullopt;
-        if (!notes[shown->noteIndex - 1].note.options.isAutomatic)
+        // Before a scenario's first note, there is only its set-up.
+        if (shown->noteIndex == 0 && timeline().notedStepsOn(shown->branch).empty())
+            return std::nullopt;
+        if (shown->noteIndex > 0 && !notes[shown->noteIndex - 1].note.options.isAutomatic)
             return cueOfNote(notes, shown->noteIndex - 1);
     }
     const Step step = timeline().step();
@@ -100,25 +102,29 @@ std::optional<Cue> Playback::previousCue() const {
     }
     const Cue& found = cues[reached - 1];
     // Before the user's first action, the run is the scenario again.
-    const BranchInfo own = timeline().branches()[static_cast<std::size_t>(timeline().branch())];
-    const auto isOn = [&](int branch) {
-        return std::ranges::count(notes, branch, &PlacedNote::branch) > 0;
-    };
-    if (found.step > own.fork || isOn(timeline().branch()) || !isOn(own.parent)) return found;
+    const std::vector<BranchInfo> branches = timeline().branches();
+    int branch = timeline().branch();
+    while (std::ranges::count(notes, branch, &PlacedNote::branch) == 0) {
+        const BranchInfo& own = branches[static_cast<std::size_t>(branch)];
+        if (branch == 0 || found.step > own.fork) return found;
+        branch = own.parent;
+    }
+    if (branch == timeline().branch()) return found;
     const auto last = std::find_if(notes.rbegin(), notes.rend(), [&](const PlacedNote& note) {
-        return note.branch == own.parent && note.step <= own.fork;
+        return note.branch == branch &&
+               std::pair(note.step, note.note.time) <= std::pair(found.step, found.time);
     });
     Cue earlier = last == notes.rend() || last->note.options.isAutomatic
                       ? found
                       : cueOfNote(notes, static_cast<std::size_t>(notes.rend() - last) - 1);
-    earlier.branch = own.parent;
+    earlier.branch = branch;
     return earlier;
 }
 
 void Playback::next() {
     if (!run_.hasTimeline()) return;
     isSuspended_ = false;
-    if (leg_ && !cue_ && leg_->destination.source != Cue::Source::step) {
+    if (leg_ && !cue_ && (isOnRoute() || leg_->destination.source != Cue::Source::step)) {
         clock_.clear();
         return arrive(std::move(leg_->destination));
     }

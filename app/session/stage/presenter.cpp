@@ -48,6 +48,9 @@ drawing::Size frameSizeOf(const Viewport& viewport) {
 Presenter::Presenter(Simulation& simulation)
     : simulation_(simulation), lane_(std::make_unique<SecondLane>()) {
     simulation.playback.isSilent = [this] { return !speaks(); };
+    simulation.playback.cueChanged.subscribe([this] {
+        if (whyOpenAt_ && !isWhyOpen()) whyOpenAt_.reset();
+    });
     simulation.run.replaced.subscribe([this] { noticeRun(); });
     simulation.flow.viewChanged.subscribe([this] {
         if (simulation_.flow.isOnPage()) choices_[lessonPage].reset();
@@ -163,6 +166,13 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
         view.state.instant.isBeforeSending =
             viewport.isSlide && simulation_.run.shownTime() == timeline.time() &&
             restingInstant(timeline.moment(), page).isBeforeSending;
+    }
+    // What the last step has changed glows only if the sentence is about that step.
+    if (const Cue* shown = cue()) {
+        const bool isAboutStep = shown->source != Cue::Source::note &&
+                                 shown->source != Cue::Source::answer &&
+                                 shown->eventStep == timeline.step();
+        if (!isAboutStep) view.state.instant.isNarrated = false;
     }
     if (const auto& causes = playback.explanation(); causes && speaks())
         view.state.spotlight = {causes->servers, causes->messages};

@@ -61,7 +61,7 @@ void Presenter::toggleWhy() {
     const CueKey key(shown->branch, shown->step, shown->sentence);
     whyOpenAt_ = isWhyOpen() ? std::nullopt : std::optional(key);
     // Play would take the reason away before it has been read.
-    if (whyOpenAt_) simulation_.playback.pause();
+    if (whyOpenAt_) simulation_.playback.rest();
     changed.notify();
 }
 
