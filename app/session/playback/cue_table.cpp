@@ -69,7 +69,11 @@ std::span<const Cue> CueTable::ahead(Step first) {
     startNear(first);
     while (true) {
         const std::span<const Cue> later = known(first + 1, ~Step());
-        if (!later.empty()) return between(first, later.front().step + cueSettlingSteps);
+        // The cue of the step `first` itself may rest later, with its messages in flight.
+        if (!later.empty() &&
+            (later.back().source != Cue::Source::action || later.back().eventStep > first))
+            return between(
+                first, later[std::min<std::size_t>(1, later.size() - 1)].step + cueSettlingSteps);
         const Step limit = first + (scheduler_->isWaiting() ? horizonWhileWaiting : horizon);
         if (scheduler_->step() >= limit || !scheduler_->readStep()) return known(first, limit);
     }

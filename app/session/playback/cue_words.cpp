@@ -99,7 +99,9 @@ Cue cueOfViolation(const Break& violation, const Timeline& timeline, const Event
     cue.label = violationLabel;
     cue.ink = drawing::Ink::no;
     if (const Event* event = mainEvent(events)) {
-        cue.subjects = itemsOfEvent(*event, timeline.setup());
+        const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
+        cue.subjects =
+            subjectsOf(*event, wordingOf(*event, content).subjects, {}, timeline.setup());
         cue.event = *event;
     }
     return cue;

@@ -48,7 +48,11 @@ std::string factInSentence(const std::string& value, bool isPercent, const Setup
     std::optional<Fault> ignored;
     for (const Word& word : splitWords(value, ignored))
         labels.push_back(setup.label(word.text));
-    return text::list(labels);
+    // "error 11" is one value, not a list.
+    const auto isNumber = [](const std::string& word) { return parseDouble(word).has_value(); };
+    const auto numbers = std::ranges::count_if(labels, isNumber);
+    return numbers > 0 && numbers < std::ssize(labels) ? text::join(labels, " ")
+                                                       : text::list(labels);
 }
 
 void Situation::visitFacts(const AnyWorld& world, const Glob& glob, const FactSink& sink) const {
