@@ -173,7 +173,7 @@ TEST(SystemEditor, AScenariosRemainingActionsSurviveAChange) {
         user.playUntil(when);
         user.choose("insert/web/db", "Cache");
         // This records the script's remaining actions again.
-        ASSERT_EQ(user.sandbox.act("burst users 1"), "");
+        ASSERT_EQ(user.sandbox.act("arrivals users 11"), "");
         user.playUntil(seconds(5));
         EXPECT_EQ(user.fact("dial.timeout.cache.db"), "1 s") << when.count();
         EXPECT_TRUE(user.has("server/web2")) << when.count();

@@ -25,7 +25,7 @@ using ::testing::Not;
 class CompareModel : public ::testing::Test {
 protected:
     void start(const std::string& topic) {
-        ASSERT_EQ(simulation.sandbox.openTopic(*catalog.find(topic), false), "");
+        ASSERT_EQ(simulation.sandbox.openTopic(*catalog.find(topic)), "");
     }
     void compare() { ASSERT_EQ(controller.openRun(simulation.run.timeline()), ""); }
     void compareScenario(const std::string& topic, const std::string& name) {
@@ -139,6 +139,7 @@ TEST_F(CompareModel, AnAlgorithmChosenDuringTheRunBecomesTheSecondLane) {
 
 TEST_F(CompareModel, LanesCanBeBranchesAndShareAFault) {
     start("balance");
+    ASSERT_EQ(simulation.run.start(simulation.run.presentScenario()), "");
     simulation.run.act("crash a");
     simulation.run.goToStart();
     simulation.run.act("crash c");

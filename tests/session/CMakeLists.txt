@@ -16,7 +16,6 @@ lockstep_test(test_session
   target_picker_test.cpp
   task_text_test.cpp
   timed_replay_test.cpp
-  pacing_test.cpp
   animation_test.cpp
   LIBS lockstep_session lockstep_lab)
 lockstep_test(test_sandbox_panels milestone_text_test.cpp side_panel_test.cpp timeline_model_test.cpp
@@ -29,5 +28,6 @@ lockstep_test(test_sheet_diagram sheet_diagram_test.cpp
   LIBS lockstep_session lockstep_slides lockstep_svg)
 lockstep_test(test_learner_view learner_view_test.cpp LIBS lockstep_session)
 lockstep_test(test_user_invariants user_invariants_test.cpp LIBS lockstep_session)
-lockstep_test(test_tour tour_test.cpp LIBS lockstep_session)
+lockstep_test(test_cues cue_table_test.cpp cursor_test.cpp presenter_test.cpp
+  LIBS lockstep_session lockstep_lab)
 lockstep_test(test_unfinished_work unfinished_work_test.cpp LIBS lockstep_session)

@@ -25,48 +25,17 @@ figures::StepTiming timePicks(const Events& events, const AnyWorld&) {
     return {};
 }
 
-// The numbers of the picks that get the slow animation, from 1.
-std::vector<std::size_t> slowPicks(const Timeline& timeline, const drawing::ItemId& followed = {}) {
-    session::Pacer pacer(timeline, {session::Pace::Kind::guided, 1, timePicks, followed});
-    std::vector<std::size_t> slow;
-    for (std::size_t pick = 1; timeline.find("balance.picked", pick) > 0; ++pick)
-        if (pacer.at(timeline.find("balance.picked", pick)).motion > 0) slow.push_back(pick);
-    return slow;
-}
-
-std::size_t requestsSoFar(const std::string& script) {
-    const Lab lab(script);
-    std::size_t picks = 0;
-    while (lab.timeline().find("balance.picked", picks + 1) > 0)
-        ++picks;
-    return picks;
-}
-
-TEST(Examples, TheFirstThreePicksAreSlowAndSoIsTheFirstAfterAnyChange) {
-    const std::string start = std::string(steadyTraffic) + "run 4 s\n";
-    for (const char* change : {"weight a 3", "down b", "policy least-connections"}) {
-        const Lab lab(start + change + "\nrun 4 s");
-        EXPECT_THAT(slowPicks(lab.timeline()), ElementsAre(1, 2, 3, requestsSoFar(start) + 1))
-            << change;
-    }
-}
-
-TEST(Examples, AFollowedRequestIsSlowAtFullSpeed) {
+TEST(Beats, OnlyTheCuesOwnStepAndThoseOfAFollowedRequestAreSlow) {
     const Lab lab(std::string(steadyTraffic) + "run 4 s");
-    EXPECT_THAT(slowPicks(lab.timeline(), {"request", 9}), ElementsAre(1, 2, 3, 9));
-}
-
-TEST(Examples, AVideoShowsThePicksAfterEachStopSlowly) {
-    std::string script = "topic balance\nservers a b c\n";
-    for (int i = 0; i < 9; ++i)
-        script += "request\n";
-    const Lab lab(script);
-    const int branch = lab.timeline().branch();
+    const Timeline& run = lab.timeline();
+    const auto pick = [&](std::size_t number) { return run.find("balance.picked", number); };
+    session::Cue cue{session::Cue::Source::event, 0, pick(12), run.timeAt(pick(12))};
+    cue.eventStep = cue.step;
+    const session::Pace pace{session::Pace::Kind::guided, 1, timePicks, {"request", 9}};
     std::vector<Step> slowSteps;
-    for (const session::Beat& beat :
-         session::beatsBetween(lab.timeline(), {branch, 5}, {branch, 9}, {.timeStep = timePicks}))
+    for (const session::Beat& beat : guidedBeats(run, 0, {}, cue, pace))
         if (beat.motion > 0) slowSteps.push_back(beat.step);
-    EXPECT_THAT(slowSteps, ElementsAre(6, 7, 8));
+    EXPECT_THAT(slowSteps, ElementsAre(pick(9), pick(12)));
 }
 
 class AnimatedPlayback : public ::testing::Test {
@@ -74,7 +43,7 @@ protected:
     AnimatedPlayback() {
         const auto lab = std::make_shared<Lab>(steadyTraffic);
         run_.adopt({lab, &lab->timeline()}, {});
-        playback_.setTopicSpeed(1);
+        playback_.speed.setTopicSpeed(1);
         playback_.setStepTimer(timePicks);
     }
     void pass(double seconds) {
@@ -99,24 +68,21 @@ TEST_F(AnimatedPlayback, AStepMovesAndThenRestsWhileAStepBackShowsTheStillPictur
     EXPECT_FALSE(playback_.isAnimating());
 }
 
-TEST_F(AnimatedPlayback, TheClockStopsForASlowStepAndTokensArriveAfterAPause) {
+TEST_F(AnimatedPlayback, TokensArriveAfterAPause) {
+    playback_.speed.setPace(session::Pace::Kind::steady);
     playback_.play();
-    while (run_.timeline().step() == 0)
-        pass(0.02);
-    pass(1.9);
-    EXPECT_EQ(run_.timeline().step(), 1U);
-    EXPECT_EQ(run_.shownTime(), run_.timeline().time());
-    pass(20);
-    while (playback_.animation().steps.size() < 2)
+    for (int frame = 0; frame < 1000 && playback_.animation().steps.size() < 2; ++frame)
         pass(0.02);
     EXPECT_TRUE(playback_.animation().isFullSpeed);
     playback_.pause();
+    EXPECT_EQ(playback_.cue(), nullptr) << "the sentence waits for the picture";
     pass(0.6);
     EXPECT_FALSE(playback_.isAnimating());
     EXPECT_FALSE(playback_.animation().isFullSpeed);
+    EXPECT_NE(playback_.cue(), nullptr);
 }
 
-TEST_F(AnimatedPlayback, ALessonShowsThePicksAfterEachQuestionSlowly) {
+TEST_F(AnimatedPlayback, ALessonShowsThePickBeforeItsNextQuestionSlowly) {
     std::string script = "topic balance\nservers a b c\n";
     for (int i = 0; i < 9; ++i)
         script += "request\n";
@@ -132,7 +98,7 @@ TEST_F(AnimatedPlayback, ALessonShowsThePicksAfterEachQuestionSlowly) {
             if (step.isSlow && step.step == run_.timeline().step() && step.age > 1.9)
                 slowSteps.insert(step.step);
     }
-    EXPECT_THAT(slowSteps, ElementsAre(6, 7, 8, 9));
+    EXPECT_THAT(slowSteps, ::testing::Contains(9));
 }
 
 TEST_F(AnimatedPlayback, AnotherRunDoesNotInheritTheTopicsTimer) {
@@ -144,7 +110,7 @@ TEST_F(AnimatedPlayback, AnotherRunDoesNotInheritTheTopicsTimer) {
 
 TEST_F(AnimatedPlayback, TravelDoesNotChangeTheResults) {
     playback_.play();
-    pass(30);
+    pass(90);
     const Timeline& played = run_.timeline();
     const Lab lab(steadyTraffic);
     while (lab.timeline().step() < played.step())

@@ -102,7 +102,7 @@ protected:
     int watch() {
         int frames = 0;
         for (; simulation.playback.isPlaying() && frames < 10'000; ++frames) {
-            simulation.playback.advance(frame);
+            simulation.playback.tick(frame);
             page.tick(frame);
         }
         return frames;
@@ -187,10 +187,12 @@ TEST_F(Controllers, FeedbackWaitsUntilTheLastStepHasStoppedMoving) {
         return figures::StepTiming{1, 1};
     });
     answer(1);
-    watch();
+    for (int frames = 0; frames < 1000 && !run().atTip(); ++frames)
+        simulation.playback.tick(frame);
+    page.tick(frame);
+    ASSERT_FALSE(simulation.playback.animation().steps.empty());
     EXPECT_EQ(page.screen(), Screen::outcome);
-    simulation.playback.tick(1);
-    EXPECT_TRUE(page.tick(frame));
+    watch();
     EXPECT_EQ(page.screen(), Screen::feedback);
 }
 
@@ -247,7 +249,7 @@ TEST_F(Controllers, MotionAndImpatientClicksDoNotChangeWhatGoalButtonsDo) {
         for (int click = 0; click < 3; ++click) {
             runFor(std::chrono::milliseconds(70));
             EXPECT_EQ(simulation.playback.isPlaying(), inMotion);
-            if (inMotion) simulation.playback.advance(frame);
+            if (inMotion) simulation.playback.tick(frame);
         }
         watch();
         return state();
@@ -315,7 +317,8 @@ TEST_F(Controllers, PracticeShowsTheScoreOnlyAfterTheOutcome) {
 
 TEST_F(Controllers, TheSandboxContinuesAfterAMenuUnlessTheUserPaused) {
     SandboxController& sandbox = simulation.sandbox;
-    ASSERT_EQ(sandbox.openTopic(*catalog.find("raft"), true), "");
+    ASSERT_EQ(sandbox.openTopic(*catalog.find("raft")), "");
+    simulation.playback.play();
     sandbox.openMenu();
     EXPECT_FALSE(simulation.playback.isPlaying());
     sandbox.openMenu();  // a second menu asks for the action's target
@@ -339,8 +342,11 @@ TEST_F(Controllers, TheSandboxContinuesAfterAMenuUnlessTheUserPaused) {
 }
 
 TEST_F(Controllers, AnActionWakesASandboxThatStoppedBecauseItWasIdle) {
-    ASSERT_EQ(simulation.sandbox.openTopic(*catalog.find("paxos"), true), "");
-    watch();
+    ASSERT_EQ(simulation.sandbox.openTopic(*catalog.find("paxos")), "");
+    for (int presses = 0; presses < 9 && simulation.run.canStep(); ++presses) {
+        simulation.playback.play();
+        watch();
+    }
     ASSERT_FALSE(simulation.run.canStep());
     ASSERT_EQ(simulation.run.act("propose P1 z"), "");
     EXPECT_TRUE(simulation.playback.isPlaying());

@@ -5,16 +5,21 @@
 #include <gtest/gtest.h>
 
 #include "figures/catalog.h"
+#include "lesson/link_ids.h"
 #include "session/run/simulation.h"
 
 namespace lockstep::testing {
 
 class EveryScenario : public ::testing::Test {
 protected:
+    EveryScenario() { simulation.presenter.useFigures(diagrams); }
+
     void open(const std::string& topic, std::size_t scenario = 0) {
         ASSERT_EQ(simulation.sandbox.openTopic(*catalog.find(topic)), "");
         ASSERT_EQ(simulation.sandbox.openScenario(scenario), "");
-        simulation.playback.setTopicSpeed(diagrams.find(topic)->pace);
+    }
+    void open(const std::string& topic, const std::string& id) {
+        open(topic, lesson::findScenario(topic, id).index);
     }
     void forEachScenario(const std::function<void()>& check) {
         for (const auto& topic : catalog.topics()) {

@@ -124,9 +124,10 @@ TEST_F(FlawNarration, ALessonDoesNotNameAFlawThatItIsAboutToAskFor) {
     diagnosis.hiddenFacts = {{"flaws", {}}};
     lesson::Lesson sample;
     sample.pages.emplace_back().pieces = {lesson::Ask{}, diagnosis};
-    EXPECT_FALSE(session::narrateInLesson(*run, lesson::viewAt(sample, 0, 0)).event);
-    EXPECT_FALSE(session::narrateInLesson(*run, lesson::viewOfFeedback(sample, 0, 0)).event);
-    EXPECT_TRUE(session::narrateInLesson(*run, lesson::viewOfFeedback(sample, 0, 1)).event);
+    const Event* event = mainEvent(run->events());
+    EXPECT_TRUE(session::isHidden(event, lesson::viewAt(sample, 0, 0)));
+    EXPECT_TRUE(session::isHidden(event, lesson::viewOfFeedback(sample, 0, 0)));
+    EXPECT_FALSE(session::isHidden(event, lesson::viewOfFeedback(sample, 0, 1)));
 }
 
 TEST_F(FlawNarration, JsonNamesTheFlawOnlyOnItsEvent) {

@@ -88,10 +88,6 @@ protected:
                     proofreadSteps(*run, start);
                 } else if (const auto* goal = std::get_if<lesson::Goal>(&pieces[at])) {
                     proofreadGoal(*goal, *run);
-                } else if (std::holds_alternative<lesson::Ask>(pieces[at])) {
-                    const Narration lines =
-                        narrateInLesson(*run, lesson::viewOfQuestion(source, page, at));
-                    proofread(lines.what + ' ' + lines.why);
                 }
             }
         }
@@ -121,7 +117,7 @@ TEST_F(LearnerView, BuiltInLessonsHaveNoEngineWording) {
 
 TEST_F(LearnerView, ScriptSyntaxBecomesASentence) {
     const auto narrated = [&](const char* script) {
-        return narrateInLesson(*runOf(script), {}).what;
+        return narrate(*runOf(script), Citations::omit).what;
     };
     EXPECT_EQ(narrated("topic paxos\nsend accept 1.P1=y A1"), "P1 asks A1 to accept y.");
     EXPECT_EQ(narrated("topic raft\nservers 3\nlabel S3 Oslo\npartition S1 S2 | S3"),

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "every_scenario.h"
+#include "kernel/step_trace.h"
 
 namespace lockstep::testing {
 namespace {
@@ -33,8 +34,10 @@ protected:
 TEST_F(MilestoneTexts, EveryKindOfMilestoneHasAnUnconditionalEntry) {
     std::set<std::string> covered;
     for (const auto& topic : catalog.topics()) {
-        for (const auto& entry : lesson::builtInSandbox(topic->info().id).milestones)
-            if (entry.field.empty() && !entry.isFlawed) covered.insert(entry.event.name);
+        for (const auto& entry : lesson::builtInSandbox(topic->info().id).events)
+            for (const lesson::Sandbox::Wording& wording : entry.wordings)
+                if (wording.field.empty() && !wording.isFlawed && !wording.labels.empty())
+                    covered.insert(entry.event.name);
     }
     for (const auto& topic : catalog.topics()) {
         for (const EventKind* kind : topic->info().eventKinds)
@@ -75,7 +78,7 @@ TEST_F(MilestoneTexts, SoDoesEveryMainAction) {
 }
 
 TEST_F(MilestoneTexts, TheTextUsesTheValuesAndTheUsersLabels) {
-    open("raft");
+    open("raft", "first-election");
     stepTo("raft.leader_elected");
     EXPECT_EQ(current().label, "S3 elected");
     EXPECT_EQ(current().headline, "S3 wins 3 of 5 votes and leads term 1.");
@@ -85,7 +88,7 @@ TEST_F(MilestoneTexts, TheTextUsesTheValuesAndTheUsersLabels) {
 }
 
 TEST_F(MilestoneTexts, AFlawedDecisionIsNotDescribedAsACorrectOne) {
-    open("raft");
+    open("raft", "first-election");
     ASSERT_EQ(run.act("flaw counts-no-votes on"), "");
     stepTo("raft.leader_elected");
     EXPECT_THAT(current().headline, ::testing::Not(::testing::HasSubstr("wins")));

@@ -26,25 +26,6 @@ TEST_F(NarrationTest, TheMilestoneIsWhatTheStepIsAbout) {
     EXPECT_FALSE(narration.why.empty());
 }
 
-TEST_F(NarrationTest, LessonsOmitAnAsideWithItsValues) {
-    Scenario scenario;
-    scenario.topic = "clocks";
-    scenario.servers = numberedServers(2);
-    ASSERT_EQ(run.start(scenario), "");
-    ASSERT_EQ(run.act("event S1"), "");
-    EXPECT_EQ(session::narrate(run.timeline()).what,
-              "Event 1 occurs locally at S1 (Lamport timestamp 1).");
-    EXPECT_EQ(session::narrateInLesson(run.timeline(), {}).what, "Event 1 occurs locally at S1.");
-}
-
-TEST_F(NarrationTest, ACalloutReplacesTheReason) {
-    ASSERT_EQ(run.act("timeout S3"), "");
-    lesson::View view;
-    EXPECT_NE(session::narrateInLesson(run.timeline(), view).why, "");
-    view.emphasis.callouts.emplace_back();
-    EXPECT_EQ(session::narrateInLesson(run.timeline(), view).why, "");
-}
-
 TEST_F(NarrationTest, AVoteSaysMoreThanTheTermAdoptedForIt) {
     ASSERT_EQ(run.act("timeout S3"), "");
     ASSERT_EQ(run.act("deliver request-vote S3->S1"), "");

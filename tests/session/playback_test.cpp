@@ -6,27 +6,27 @@
 namespace lockstep::testing {
 namespace {
 
-// pacing_test.cpp covers the Guided pace.
+// cursor_test.cpp covers the Guided pace.
 class PlaybackTest : public Running {
 protected:
-    PlaybackTest() { playback.setPace(session::Pace::Kind::steady); }
+    PlaybackTest() { playback.speed.setPace(session::Pace::Kind::steady); }
 };
 
 TEST_F(PlaybackTest, ASecondHereIsSoMuchThere) {
     elect();
-    ASSERT_EQ(playback.speed(), session::Playback::usual);
+    ASSERT_EQ(playback.speed.value(), session::SpeedSetting::usual);
     const Time from = run.shownTime();
     playback.play();
     for (int frame = 0; frame < 10; ++frame)
-        playback.advance(0.01);
+        playback.tick(0.01);
     EXPECT_EQ((run.shownTime() - from).count(), 2000);
 }
 
 TEST_F(PlaybackTest, TheTimeShownNeverRunsPastWhatIsDue) {
     playback.play();
-    playback.setSpeed(1);
+    playback.speed.set(1);
     for (int frame = 0; frame < 200; ++frame) {
-        playback.advance(0.003);
+        playback.tick(0.003);
         const auto next = run.nextTime();
         ASSERT_TRUE(next);
         ASSERT_LE(run.shownTime(), *next);
@@ -37,10 +37,10 @@ TEST_F(PlaybackTest, TheTimeShownNeverRunsPastWhatIsDue) {
 
 TEST_F(PlaybackTest, WhereNothingIsInFlightItGlides) {
     playback.play();
-    playback.setSpeed(session::Playback::slowest);
+    playback.speed.set(session::SpeedSetting::slowest);
     double waited = 0;
     while (run.timeline().step() == 0 && waited < 60) {
-        playback.advance(0.05);
+        playback.tick(0.05);
         waited += 0.05;
     }
     EXPECT_LT(waited, 2.5);
@@ -49,11 +49,11 @@ TEST_F(PlaybackTest, WhereNothingIsInFlightItGlides) {
 
 TEST_F(PlaybackTest, TheSlowestSpeedMovesToo) {
     elect();
-    playback.setSpeed(session::Playback::slowest);
+    playback.speed.set(session::SpeedSetting::slowest);
     const Time from = run.shownTime();
     playback.play();
     for (int frame = 0; frame < 100; ++frame)
-        playback.advance(0.0001);
+        playback.tick(0.0001);
     EXPECT_NEAR(static_cast<double>((run.shownTime() - from).count()), 10, 1);
 }
 
@@ -61,9 +61,9 @@ TEST_F(PlaybackTest, PlayedIsWhatSteppedWouldBe) {
     session::Run other(catalog);
     ASSERT_EQ(other.start(run.timeline().setup().scenario), "");
     playback.play();
-    playback.setSpeed(10);
+    playback.speed.set(10);
     for (int frame = 0; frame < 50; ++frame)
-        playback.advance(0.016);
+        playback.tick(0.016);
     playback.pause();
     while (other.timeline().step() < run.timeline().step())
         ASSERT_TRUE(other.step());
@@ -76,32 +76,11 @@ TEST_F(PlaybackTest, ItPlaysToAStepAndStops) {
     run.goTo(0);
     playback.playTo(end, 1.0);
     for (int frame = 0; frame < 200 && playback.isPlaying(); ++frame) {
-        playback.advance(0.016);
+        playback.tick(0.016);
     }
     EXPECT_FALSE(playback.isPlaying());
     EXPECT_EQ(run.timeline().step(), end);
     EXPECT_EQ(run.timeline().branches().size(), 1u);
-}
-
-TEST_F(PlaybackTest, ALectureHoldsAMilestoneLongerThanALessonDoes) {
-    elect();
-    const Step elected = run.timeline().find("raft.leader_elected", 1);
-    ASSERT_TRUE(run.step());
-    const Step end = run.timeline().step();
-    const auto secondsAtMilestone = [&](bool isProjected) {
-        run.goTo(0);
-        playback.setProjected(isProjected);
-        playback.playTo(end, 1.0, session::Pace::Kind::guided);
-        double seconds = 0;
-        while (playback.isPlaying()) {
-            playback.advance(0.01);
-            if (run.timeline().step() == elected && run.shownTime() == run.timeline().time())
-                seconds += 0.01;
-        }
-        return seconds;
-    };
-    EXPECT_NEAR(secondsAtMilestone(false), session::milestoneSeconds, 0.05);
-    EXPECT_NEAR(secondsAtMilestone(true), session::projectedMilestoneSeconds, 0.05);
 }
 
 TEST_F(PlaybackTest, ItStopsWhenNothingIsDue) {
@@ -134,15 +113,15 @@ TEST(Speed, GoesThroughTheUsualOnes) {
     const Catalog catalog = allTopics();
     session::Run run(catalog);
     session::Playback playback(run);
-    playback.setSpeed(0.02);
-    playback.faster();
-    EXPECT_DOUBLE_EQ(playback.speed(), 0.05);
-    playback.slower();
-    playback.slower();
-    EXPECT_DOUBLE_EQ(playback.speed(), 0.01);
+    playback.speed.set(0.02);
+    playback.speed.faster();
+    EXPECT_DOUBLE_EQ(playback.speed.value(), 0.05);
+    playback.speed.slower();
+    playback.speed.slower();
+    EXPECT_DOUBLE_EQ(playback.speed.value(), 0.01);
     for (int i = 0; i < 30; ++i)
-        playback.slower();
-    EXPECT_DOUBLE_EQ(playback.speed(), session::Playback::slowest);
+        playback.speed.slower();
+    EXPECT_DOUBLE_EQ(playback.speed.value(), session::SpeedSetting::slowest);
 }
 
 }  // namespace

@@ -55,29 +55,6 @@ TEST_F(RunTest, ActingInThePastOpensABranchAndKeepsTheOther) {
     EXPECT_EQ(run.timeline().world().digest(), tip);
 }
 
-TEST_F(RunTest, MilestonesAreFoundAheadAndBehind) {
-    ASSERT_TRUE(run.nextMilestone());
-    const Step first = run.timeline().step();
-    ASSERT_TRUE(run.nextMilestone());
-    EXPECT_GT(run.timeline().step(), first);
-    ASSERT_TRUE(run.previousMilestone());
-    EXPECT_EQ(run.timeline().step(), first);
-    ASSERT_TRUE(run.previousMilestone());
-    EXPECT_EQ(run.timeline().step(), 0u);
-    EXPECT_FALSE(run.previousMilestone());
-}
-
-TEST_F(RunTest, ASearchInVainLeavesNoTrace) {
-    for (const char* crash : {"crash S1", "crash S2", "crash S3", "crash S4", "crash S5"}) {
-        ASSERT_EQ(run.act(crash), "");
-    }
-    messages.clear();
-    const Step count = run.timeline().stepCount();
-    EXPECT_FALSE(run.nextMilestone());
-    EXPECT_EQ(messages.size(), 1U);
-    EXPECT_EQ(run.timeline().stepCount(), count);
-}
-
 TEST_F(RunTest, ARestartKeepsWhatWasTurned) {
     ASSERT_EQ(run.act("latency 1..2 ms"), "");
     ASSERT_EQ(run.restart([](Scenario& scenario) { scenario.servers = numberedServers(3); }), "");
@@ -99,9 +76,10 @@ TEST_F(RunTest, AFlawThatIsOnIsRememberedByARestart) {
 TEST_F(RunTest, AnActionHappensWhenItIsSeenToHappen) {
     elect();
     const Time at = run.timeline().time();
+    playback.speed.setPace(session::Pace::Kind::steady);
+    playback.speed.set(1);
     playback.play();
-    playback.setSpeed(1);
-    playback.advance(0.0005);
+    playback.tick(0.0005);
     const Time shown = run.shownTime();
     ASSERT_GT(shown, at);
     ASSERT_EQ(run.act("crash S1"), "");

@@ -67,6 +67,7 @@ TEST_F(SandboxContent, ShowsAndHighlightsOnlyTheRulesOfTheCurrentProtocol) {
 
 TEST_F(SandboxContent, NamesAScenarioOnlyUnderItsOwnProtocol) {
     ASSERT_EQ(sandbox.openTopic(*catalog.find("broadcast")), "");
+    const Step recorded = run.timeline().stepCount();
     std::size_t protocol = 0;
     while (run.timeline().topic().info().dials.at(protocol).name != "protocol")
         ++protocol;
@@ -74,7 +75,7 @@ TEST_F(SandboxContent, NamesAScenarioOnlyUnderItsOwnProtocol) {
     EXPECT_FALSE(sandbox.scenario());
     ASSERT_EQ(sandbox.typeSetting(protocol, "sequencer"), "");
     EXPECT_EQ(sandbox.scenario(), 0U);
-    EXPECT_EQ(run.timeline().stepCount(), 2U);
+    EXPECT_EQ(run.timeline().stepCount(), recorded);
 }
 
 TEST_F(SandboxContent, ShowsAFlawOfAnotherProtocolOnlyWhileItIsOn) {

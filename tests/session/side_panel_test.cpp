@@ -18,26 +18,21 @@ protected:
     }
 };
 
-TEST_F(SidePanelModel, TheRuleFollowsTheHeadlineInPlaybackAndEachStepOtherwise) {
-    open("raft");
+TEST_F(SidePanelModel, TheRuleFollowsTheCue) {
+    open("raft", "first-election");
     EXPECT_TRUE(highlightedValues().empty());
     stepTo("raft.leader_elected");
     const session::RuleView elected = session::currentRule(simulation);
     EXPECT_EQ(elected.heading, "S3 is running this rule");
     EXPECT_THAT(highlightedValues(), ::testing::ElementsAre("3 of 5"));
-    simulation.playback.play();
-    while (run.timeline().find("raft.reply_heard", 1) == 0)
-        simulation.playback.advance(0.1);
-    simulation.playback.pause();
-    session::RuleView afterward = elected;
-    afterward.heading = "S3 ran this rule";
-    EXPECT_EQ(session::currentRule(simulation), afterward);
-    run.step();
+    simulation.playback.next();
+    EXPECT_TRUE(highlightedValues().empty()) << "nothing is told during a motion";
+    stepTo("raft.reply_heard");
     EXPECT_NE(session::currentRule(simulation).title, elected.title);
 }
 
 TEST_F(SidePanelModel, AFlawStrikesOutItsLineUnlessAQuestionIsOpen) {
-    open("raft");
+    open("raft", "first-election");
     ASSERT_EQ(run.act("flaw counts-no-votes on"), "");
     stepTo("raft.leader_elected");
     const session::RuleView broken = session::currentRule(simulation);

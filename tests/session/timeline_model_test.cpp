@@ -46,38 +46,44 @@ TEST_F(TimelinePages, NothingOverlapsAndLookingAheadRecordsNothing) {
     });
 }
 
-TEST_F(TimelinePages, AnUpcomingMilestoneIsLabeledAndCanBeVisited) {
-    open("raft");
-    const Step elected = stepLabeled("S3 elected");
-    ASSERT_GT(elected, run.timeline().stepCount());
+TEST_F(TimelinePages, AnUpcomingMilestoneCanBeVisitedAndOnlyThenGetsItsLabel) {
+    open("raft", "first-election");
+    const Step elected = run.timeline().find("raft.leader_elected", 1);
+    EXPECT_THAT(view().milestones,
+                ::testing::Contains(::testing::Field(&session::TimelineMilestone::step, elected)));
+    EXPECT_EQ(stepLabeled("S3 elected"), 0U);
+    EXPECT_THAT(model.describe(elected), ::testing::Not(::testing::HasSubstr("S3")));
     const double x = model.placeOf(elected);
     model.goTo(elected);
-    EXPECT_EQ(run.timeline().find("raft.leader_elected", 1), run.timeline().step());
-    view();
+    EXPECT_EQ(stepLabeled("S3 elected"), elected);
     EXPECT_EQ(model.handle(), x);
 }
 
-TEST_F(TimelinePages, AnActionChangesWhatIsAheadButNotTheScale) {
-    open("raft");
-    EXPECT_EQ(view().ticks.back().label, "20 steps");
+TEST_F(TimelinePages, AnActionChangesTheMilestonesButNotTheScale) {
+    open("raft", "first-election");
+    const std::string end = view().ticks.back().label;
     ASSERT_EQ(run.act("crash S3"), "");
-    EXPECT_EQ(view().ticks.back().label, "20 steps");
-    EXPECT_EQ(stepLabeled("S3 elected"), 0U);
+    EXPECT_EQ(view().ticks.back().label, end);
     EXPECT_EQ(stepLabeled("S3 crashes"), 1U);
-    EXPECT_TRUE(view().lanes.empty()) << "no recorded step was left behind";
-    run.advance(std::chrono::milliseconds(900), 1000);
-    EXPECT_EQ(view().ticks.front().label, "800");
-    EXPECT_EQ(view().ticks.back().label, "1600 ms");
+    EXPECT_EQ(view().lanes.size(), 1U) << "the scenario is another branch now";
+}
+
+TEST_F(TimelinePages, ThePageTurnsAtTheEndOfTheScale) {
+    open("raft", "first-election");
+    view();
+    run.advance(std::chrono::milliseconds(2000), 1000);
+    EXPECT_EQ(view().ticks.front().label, "1.6");
     model.goTo(view().previousPage.value_or(0));
-    EXPECT_EQ(view().ticks.back().label, "800 ms");
+    EXPECT_EQ(view().ticks.back().label, "1600 ms");
     EXPECT_EQ(view().nextPage, run.timeline().step() + 1);
 }
 
 TEST_F(TimelinePages, QuestionsAreNotGivenAway) {
-    open("raft", 1);
-    const Step elected = stepLabeled("S3 elected");
+    open("raft", "first-election");
+    const Step elected = run.timeline().find("raft.leader_elected", 1);
     run.setAsker([] { return false; });
-    EXPECT_TRUE(view().milestones.empty());
+    for (const session::TimelineMilestone& milestone : view().milestones)
+        EXPECT_LE(milestone.step, run.timeline().step());
     EXPECT_THAT(model.describe(elected), ::testing::Not(::testing::HasSubstr("S3")));
     run.setAsker({});
     simulation.flow.openPage("Page", run.sharedTimeline());
