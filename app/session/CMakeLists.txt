@@ -69,7 +69,7 @@ add_library(lockstep_session STATIC
     set_up/reach_search.cpp set_up/saved_set_ups.cpp
     set_up/set_up_controller.cpp
     stage/lesson_view.cpp stage/panel_choice.cpp stage/presenter.cpp stage/presenter_callout.cpp
-    stage/second_lane.cpp stage/stage_bar.cpp
+    stage/cue_frame.cpp stage/second_lane.cpp stage/stage_bar.cpp
     task/goal_checklist.cpp
     task/goal_controls.cpp task/goal_decisions.cpp
     task/sheet_input.cpp task/sheet_text.cpp

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "kernel/short_text.h"
+#include "session/playback/cue_words.h"
 
 namespace lockstep::session {
 
@@ -77,6 +78,22 @@ std::span<const Cue> CueTable::ahead(Step first) {
         const Step limit = first + (scheduler_->isWaiting() ? horizonWhileWaiting : horizon);
         if (scheduler_->step() >= limit || !scheduler_->readStep()) return known(first, limit);
     }
+}
+
+Cue CueTable::here(Time time, bool isStepping) {
+    const Step step = timeline_.step();
+    const std::span<const Cue> cues = between(step, step);
+    for (auto cue = cues.rbegin(); cue != cues.rend(); ++cue)
+        if (cue->time == time) return *cue;
+    Cue cue = cueOfStep(timeline_, content_);
+    const Event* event = mainEvent(timeline_.events());
+    if (isStepping || cue.source != Cue::Source::step || (event && isDecisionEvent(*event)))
+        return cue;
+    const SituationPointer situation = situationAt(step);
+    if (!situation || !situation->holds(timeline_.world())) return cue;
+    Cue told = cueOfSituation(situation, timeline_.world());
+    std::tie(told.branch, told.step, told.time) = std::tie(cue.branch, cue.step, cue.time);
+    return told.sentence.empty() ? cue : told;
 }
 
 SituationPointer CueTable::situationAt(Step step) {

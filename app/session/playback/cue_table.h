@@ -34,6 +34,9 @@ public:
     std::span<const Cue> between(Step first, Step last);
     // The same from `first` on, up to at least one cue after that step, unless none comes soon.
     std::span<const Cue> ahead(Step first);
+    // For the timeline's current step. Someone who steps wants to read about that step. After a
+    // jump, the situation says more.
+    Cue here(Time time, bool isStepping);
     // The situation that begins at this step, or else the latest that still lasts. May be null.
     SituationPointer situationAt(Step step);
     SituationPointer situationBeginningAt(Step step);

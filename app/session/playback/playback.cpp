@@ -291,6 +291,7 @@ void Playback::keepRunning() {
     constexpr Step maxSteps = 64;
     if (mode_ == Mode::paused || isOnRoute() || reducesMotion() || isSilent() || run_.hasAsker())
         return;
+    if (holdsStill && holdsStill()) return;
     const SituationPointer situation = cue_->situation;
     const bool isSteady = situation && situation->lasts() && !situation->showsFacts();
     if (!isSteady && cue_->options.condition.empty()) return;

@@ -87,6 +87,9 @@ public:
     // If this returns true, a lesson has the floor, so nothing waits for a cue to be read.
     std::function<bool()> isSilent = [] { return false; };
 
+    // If this returns true, a cue about a steady state does not keep running. May be empty.
+    std::function<bool()> holdsStill;
+
     Notifier<Playback> changed;           // the mode or the speed
     Notifier<Playback> cueChanged;        // without a step
     Notifier<Playback> animationChanged;  // has moved on without a step

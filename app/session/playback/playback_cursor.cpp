@@ -34,23 +34,8 @@ const Cue* Playback::cue() const {
     return cue_ ? &*cue_ : nullptr;
 }
 
-// Someone who steps wants to read about that step. After a jump, the situation says more.
 Cue Playback::cueHere() const {
-    CueTable& table = run_.cues();
-    const Step step = timeline().step();
-    const std::span<const Cue> cues = table.between(step, step);
-    for (auto cue = cues.rbegin(); cue != cues.rend(); ++cue)
-        if (cue->time == run_.shownTime()) return *cue;
-    Cue cue = cueOfStep(timeline(), table.content());
-    const Event* event = mainEvent(timeline().events());
-    if (lastMove_ == Move::step || cue.source != Cue::Source::step ||
-        (event && isDecisionEvent(*event)))
-        return cue;
-    const SituationPointer situation = table.situationAt(step);
-    if (!situation || !situation->holds(timeline().world())) return cue;
-    Cue told = cueOfSituation(situation, timeline().world());
-    std::tie(told.branch, told.step, told.time) = std::tie(cue.branch, cue.step, cue.time);
-    return told.sentence.empty() ? cue : told;
+    return run_.cues().here(run_.shownTime(), lastMove_ == Move::step);
 }
 
 // A stop without words. Requires a next step.

@@ -8,7 +8,6 @@
 #include "figures/picture.h"
 #include "session/diagram/diagram_scene.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/narration.h"
 #include "session/playback/resting_instant.h"
 #include "session/run/simulation.h"
 #include "session/stage/lesson_view.h"
@@ -96,30 +95,25 @@ Presenter::Context Presenter::context() const {
 bool Presenter::speaks() const {
     const LessonFlow& flow = simulation_.flow;
     if (context() == setUp || editorView) return false;
+    if (isOnSlide) return slideCue.has_value();
     if (!flow.showsPage()) return true;
-    // A sentence could answer an open question.
-    const lesson::View page = flow.view();
-    if (page.isAsking || page.work || page.findings || hidesFlaws(page)) return false;
+    if (mustStaySilent(flow.view())) return false;
     return context() == sandbox || flow.hasLeft() || liveFigures;
 }
 
-const Cue* Presenter::cue() const { return speaks() ? simulation_.playback.cue() : nullptr; }
+const Cue* Presenter::cue() const {
+    if (!speaks()) return nullptr;
+    if (isOnSlide) return slideCue->sentence.empty() ? nullptr : &*slideCue;
+    return simulation_.playback.cue();
+}
 
-// The latest note that the run has reached on its own branch, while it is as the author wrote it.
-std::optional<Cue> Presenter::noteInForce() const {
+// Requires speaks().
+NoteOptions Presenter::shownNote() const {
+    if (isOnSlide) return slideCue->options;
+    if (const Cue* shown = cue(); shown && shown->source == Cue::Source::note)
+        return shown->options;
     const Run& run = simulation_.run;
-    const PlacedNotes& notes = run.cues().notes();
-    if (const Cue* shown = cue(); shown && shown->source == Cue::Source::note) return *shown;
-    std::optional<std::size_t> latest;
-    bool isAhead = false;
-    for (std::size_t i = 0; i < notes.size() && !isAhead; ++i) {
-        if (notes[i].branch != run.timeline().branch()) continue;
-        isAhead = std::pair(notes[i].step, notes[i].note.time) >
-                  std::pair(run.timeline().step(), run.shownTime());
-        if (!isAhead) latest = i;
-    }
-    if (!latest || !isAhead || !speaks()) return std::nullopt;
-    return cueOfNote(notes, *latest);
+    return noteInForce(run.cues().notes(), run.timeline(), run.shownTime());
 }
 
 // The most that any step of the page needs, so that logs grow into space that is there.
@@ -138,7 +132,6 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     view.state.hovered = pointed;
     view.state.selectedServer = selectedServer;
     if (context() == setUp) return view;
-    if (speaks()) view.size.height -= figures::cueStripHeight(view.size);
     view.isSlide = viewport.isSlide;
     view.state.reserved = spaceOfPage();
     view.state.firstColumn = firstColumn;
@@ -176,10 +169,7 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     }
     if (const auto& causes = playback.explanation(); causes && speaks())
         view.state.spotlight = {causes->servers, causes->messages};
-    if (const std::optional<Cue> note = noteInForce()) {
-        view.state.hiddenNotation = note->options.hidden;
-        if (!note->options.lane.empty()) view.size = SecondLane::sizeOfEach(view.size);
-    }
+    if (speaks()) fitDiagram(view, timeline, shownNote());
     return view;
 }
 
@@ -245,9 +235,8 @@ drawing::Figure Presenter::passiveFrame(const Viewport& viewport) {
 
 void Presenter::finishScene(DiagramScene& scene) {
     if (!speaks() || frameSize_.width <= 0) return;
-    if (const std::optional<Cue> note = noteInForce(); note && !note->options.lane.empty())
-        lane_->addTo(scene.figure, *topic(), simulation_.run, note->options,
-                     simulation_.sandbox.panels(), frameSize_.width);
+    lane_->addTo(scene.figure, *topic(), simulation_.run.timeline(), simulation_.run.shownTime(),
+                 shownNote(), simulation_.sandbox.panels(), frameSize_.width);
     scene.figure.size = frameSize_;
     addCard(scene.figure, hasLinks ? &scene.controls : nullptr);
 }

@@ -8,17 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "figures/cue_card.h"
-#include "figures/view.h"
 #include "session/lesson/lesson_flow.h"
-#include "session/playback/cue.h"
+#include "session/stage/cue_frame.h"
 #include "session/stage/panel_choice.h"
 
 namespace lockstep::session {
 
 struct DiagramScene;
 struct Simulation;
-class SecondLane;
 
 struct Viewport {
     drawing::Size pixels;
@@ -27,9 +24,6 @@ struct Viewport {
     // On a slide, `pixels` is the diagram's area in its own units, and the text size is fixed.
     bool isSlide = false;
 };
-
-// The callout for a cue, without its links.
-figures::CueCard cardOf(const Cue& cue, const Setup& setup);
 
 class Presenter {
 public:
@@ -79,6 +73,9 @@ public:
     std::optional<lesson::View> editorView;
     // The fixed layout of a live run on a slide, or null.
     std::shared_ptr<const figures::TopicFigures> liveFigures;
+    // A presentation's slide has either its own text or a cue, whose sentence is empty on the way.
+    bool isOnSlide = false;
+    std::optional<Cue> slideCue;
     bool collectsClaims = false;  // for the frame audit
     // False where the callout has no links, as on a projector.
     bool hasLinks = true;
@@ -98,7 +95,7 @@ private:
     const figures::ReservedSpace& spaceOfPage() const;
     figures::View automaticView(const Viewport& viewport) const;
     std::string panelWithEmphasis(figures::View view) const;
-    std::optional<Cue> noteInForce() const;
+    NoteOptions shownNote() const;
     figures::CueCard card(const Cue& shown, figures::Controls* controls);
     void addWhy(figures::CueCard& card, figures::Controls& controls);
     void addCard(drawing::Figure& figure, figures::Controls* controls);

@@ -39,17 +39,6 @@ std::optional<std::size_t> flawOfLine(const lesson::Sandbox::Rule& rule, const s
 
 }  // namespace
 
-figures::CueCard cardOf(const Cue& cue, const Setup& setup) {
-    constexpr std::size_t maxNamedNodes = 64;
-    figures::CueCard card{cue.sentence, cue.subjects, cue.ink};
-    if (cue.options.startsOver) card.heading = "Starting over";
-    for (std::size_t i = 0; i < std::min(setup.serverCount(), maxNamedNodes); ++i) {
-        const ServerId id{static_cast<std::uint16_t>(i)};
-        card.nodes.emplace_back(setup.label(id), setup.name(id));
-    }
-    return card;
-}
-
 bool Presenter::isWhyOpen() const {
     const Cue* shown = cue();
     return shown && whyOpenAt_ == CueKey(shown->branch, shown->step, shown->sentence);

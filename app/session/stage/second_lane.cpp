@@ -30,20 +30,28 @@ drawing::Size SecondLane::sizeOfEach(drawing::Size space) {
     return {space.width / 2, space.height - laneTitleHeight};
 }
 
-void SecondLane::addTo(drawing::Figure& figure, const figures::TopicFigures& topic, const Run& run,
-                       const NoteOptions& note, std::vector<std::string> panels,
-                       double frameWidth) {
-    const std::vector<BranchInfo> branches = run.timeline().branches();
-    const auto other = std::ranges::find(branches, note.lane, &BranchInfo::name);
-    if (other == branches.end()) return;
-    if (const auto branch = static_cast<int>(other - branches.begin()); branch != branch_) {
+std::optional<int> SecondLane::branchOf(const NoteOptions& note, const Timeline& timeline) {
+    if (note.lane.empty()) return std::nullopt;
+    const std::vector<BranchInfo> branches = timeline.branches();
+    const auto found = std::ranges::find(branches, note.lane, &BranchInfo::name);
+    if (found == branches.end()) return std::nullopt;
+    return static_cast<int>(found - branches.begin());
+}
+
+void SecondLane::addTo(drawing::Figure& figure, const figures::TopicFigures& topic,
+                       const Timeline& timeline, Time time, const NoteOptions& note,
+                       std::vector<std::string> panels, double frameWidth) {
+    const std::optional<int> branch = branchOf(note, timeline);
+    if (!branch) return;
+    const std::vector<BranchInfo> branches = timeline.branches();
+    if (*branch != branch_) {
         std::vector<Fault> errors;
-        copy_ = Timeline::start(run.timeline().topic(), run.timeline().setup().scenario, errors);
-        copyBranch(run.timeline(), branch, other->tip, *copy_);
-        branch_ = branch;
+        copy_ = Timeline::start(timeline.topic(), timeline.setup().scenario, errors);
+        copyBranch(timeline, *branch, branches[static_cast<std::size_t>(*branch)].tip, *copy_);
+        branch_ = *branch;
     }
-    if (copy_->timeAt(copy_->step()) > run.shownTime()) copy_->seek(0);
-    while (!copy_->atTip() && copy_->timeAt(copy_->step() + 1) <= run.shownTime())
+    if (copy_->timeAt(copy_->step()) > time) copy_->seek(0);
+    while (!copy_->atTip() && copy_->timeAt(copy_->step() + 1) <= time)
         copy_->forward();
 
     const drawing::Rect own{0, 0, figure.size.width, figure.size.height};
@@ -61,8 +69,8 @@ void SecondLane::addTo(drawing::Figure& figure, const figures::TopicFigures& top
         added.of = {};
         added.role = drawing::Role::decoration;
     }
-    addLaneTitle(figure, branches[static_cast<std::size_t>(run.timeline().branch())].name, own);
-    addLaneTitle(figure, other->name, moved(own, offset));
+    addLaneTitle(figure, branches[static_cast<std::size_t>(timeline.branch())].name, own);
+    addLaneTitle(figure, note.lane, moved(own, offset));
 }
 
 }  // namespace lockstep::session

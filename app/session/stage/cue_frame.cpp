@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "session/stage/cue_frame.h"
+
+#include <algorithm>
+
+#include "session/playback/narration.h"
+#include "session/stage/second_lane.h"
+
+namespace lockstep::session {
+
+bool mustStaySilent(const lesson::View& page) {
+    return page.isAsking || page.work || page.findings || hidesFlaws(page);
+}
+
+NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time time) {
+    std::optional<std::size_t> latest;
+    for (std::size_t i = 0; i < notes.size(); ++i) {
+        if (notes[i].branch != timeline.branch()) continue;
+        if (std::pair(notes[i].step, notes[i].note.time) > std::pair(timeline.step(), time))
+            return latest ? cueOfNote(notes, *latest).options : NoteOptions();
+        latest = i;
+    }
+    return {};
+}
+
+void fitDiagram(figures::View& view, const Timeline& timeline, const NoteOptions& note,
+                bool hasCallout) {
+    if (hasCallout) view.size.height -= figures::cueStripHeight(view.size);
+    view.state.hiddenNotation = note.hidden;
+    if (!SecondLane::branchOf(note, timeline)) return;
+    view.size = SecondLane::sizeOfEach(view.size);
+    // Both lanes must have the same layout.
+    view.state.reserved = {};
+    view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
+}
+
+figures::CueCard cardOf(const Cue& cue, const Setup& setup) {
+    constexpr std::size_t maxNamedNodes = 64;
+    figures::CueCard card{cue.sentence, cue.subjects, cue.ink};
+    if (cue.options.startsOver) card.heading = "Starting over";
+    for (std::size_t i = 0; i < std::min(setup.serverCount(), maxNamedNodes); ++i) {
+        const ServerId id{static_cast<std::uint16_t>(i)};
+        card.nodes.emplace_back(setup.label(id), setup.name(id));
+    }
+    return card;
+}
+
+drawing::Figure frameOfCue(const figures::TopicFigures& topic, const Timeline& timeline,
+                           figures::View view, const Cue& cue, SecondLane& lane, bool hasCallout) {
+    const drawing::Size size = view.size;
+    const Time time = std::max(timeline.time(), view.state.instant.time.value_or(Time()));
+    view.caption = false;
+    fitDiagram(view, timeline, cue.options, hasCallout);
+    drawing::Figure figure = buildFigure(topic, timeline.moment(), view);
+    lane.addTo(figure, topic, timeline, time, cue.options, view.panels, size.width);
+    figure.size = size;
+    figure.time = time.count();
+    if (cue.sentence.empty()) return figure;
+    figure.title = cue.plainSentence();
+    if (!hasCallout) return figure;
+    const figures::CueCard card = cardOf(cue, timeline.setup());
+    addCueCard(figure, card, placeCueCard(figure, card, figure.time), figure.time);
+    return figure;
+}
+
+}  // namespace lockstep::session
