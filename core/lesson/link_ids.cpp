@@ -86,7 +86,8 @@ std::string_view takeLinkWord(std::string_view& line) {
 template <class Item>
 std::size_t indexOfLinked(const std::vector<Item>& items,
                           const LinkAliases& aliases, std::string_view name) {
-    if (const std::size_t number = numberInLink(name))
+    if (const std::size_t number = numberInLink(name);
+        number > 0 && !aliases.contains(name))
         return std::min(number - 1, items.size());
     // A replacement can have been replaced in turn.
     for (std::size_t hop = 0; hop <= aliases.size(); ++hop) {

@@ -42,7 +42,7 @@ struct LinkTarget {
     std::string error = {};  // a sentence for the user, if nothing was found
 };
 
-// `name` is an id, or a position that counts from 1.
+// `name` is an id, or a position that counts from 1 and has no alias.
 LinkTarget findPage(const Lesson& lesson, const LinkAliases& aliases,
                     std::string_view name);
 LinkTarget findScenario(const Sandbox& sandbox, const LinkAliases& aliases,

@@ -78,6 +78,17 @@ TEST(ReleasedLinks, EveryScenarioAndPageOfEveryReleaseResolves) {
     }
 }
 
+TEST(ReleasedLinks, AScenariosNumberKeepsItsMeaningWhenAnotherIsInserted) {
+    for (const OfferedIds& list : offeredBy("0.7.0")) {
+        if (list.kind != "scenarios") continue;
+        const LinkOwner owner(list);
+        for (std::size_t at = 0; at < list.ids.size(); ++at) {
+            EXPECT_EQ(owner.indexOf(std::to_string(at + 1)), owner.indexOf(list.ids[at]))
+                << list.owner << ": add an alias for " << at + 1 << " to links.txt";
+        }
+    }
+}
+
 // These releases had no links, so only saved progress can point at their pages.
 TEST(ReleasedLinks, ProgressFromBeforeTheBrowserVersionContinuesOnTheListedPage) {
     for (const char* version : {"0.2.0", "0.3.0"}) {
