@@ -5,7 +5,9 @@
 
 #include "cli/console.h"
 #include "cli/sources.h"
+#include "lesson/run.h"
 #include "packs/unpack.h"
+#include "slides/note_check.h"
 #include "teach/check.h"
 
 namespace lockstep::cli {
@@ -19,6 +21,20 @@ void reportProblems(const lesson::CheckResult& result) {
         complain(why);
     for (const lesson::FileFault& fault : result.faults)
         complain(lesson::toText(fault));
+}
+
+void checkScriptAndReport(const std::string& path, lesson::CheckResult& result) {
+    std::optional<std::string> text = readInput(path);
+    if (!text) return result.unreadable.push_back(path);
+    const Catalog catalog = allTopics();
+    const lesson::Code source{std::move(*text), {}};
+    std::vector<Fault> found;
+    lesson::playScript(source, catalog, found);
+    lesson::Faults errors;
+    errors.addAll(found);
+    if (errors.none()) slides::checkNotes(source, {}, catalog, figures::allFigures(), errors);
+    for (Fault& error : errors.sorted())
+        complain(lesson::toText(result.faults.emplace_back(lesson::FileFault{path, error})));
 }
 
 lesson::CheckResult checkAndReport(const std::vector<std::string>& paths, bool strict) {

@@ -12,6 +12,9 @@ namespace lockstep::cli {
 // there are no paths, and prints the warnings and errors to standard error.
 lesson::CheckResult checkAndReport(const std::vector<std::string>& paths, bool strict);
 
+// Plays a script, verifies its notes, and adds the errors to the result after printing them.
+void checkScriptAndReport(const std::string& path, lesson::CheckResult& result);
+
 void reportProblems(const lesson::CheckResult& result);
 
 }  // namespace lockstep::cli

@@ -199,15 +199,23 @@ int listTopics(const Words& words) {
 int checkLessons(const Words& words) {
     const auto arguments = Arguments::read(words, "check");
     if (!arguments) return unreadable;
-    const lesson::CheckResult result =
-        checkAndReport(arguments->rest(), arguments->has("--strict"));
+    std::vector<std::string> scripts;
+    std::vector<std::string> others;
+    for (const std::string& path : arguments->rest())
+        (path.ends_with(".lockstep") ? scripts : others).push_back(path);
+    const bool hasLessons = scripts.empty() || !others.empty();
+    lesson::CheckResult result;
+    if (hasLessons) result = checkAndReport(others, arguments->has("--strict"));
+    for (const std::string& path : scripts)
+        checkScriptAndReport(path, result);
     Output output;
     if (result.exitCode() == succeeded) {
         std::vector<std::string> checked;
-        if (result.lessons > 0 || result.practiceFiles == 0)
+        if (result.lessons > 0 || (hasLessons && result.practiceFiles == 0))
             checked.push_back(text::count(result.lessons, "lesson"));
         if (result.practiceFiles > 0)
             checked.push_back(text::count(result.practiceFiles, "practice file"));
+        if (!scripts.empty()) checked.push_back(text::count(scripts.size(), "script"));
         output.write(
             text::message("{files} checked, no errors found\n", {{"files", text::list(checked)}}));
     }

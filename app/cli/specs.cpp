@@ -42,6 +42,10 @@ constexpr Example lessonsExamples[] = {
     {"lockstep lessons --search quorum", "define a term and list the lessons that teach it"},
 };
 
+constexpr OptionSpec runOptions[] = {
+    json,
+    {.name = "--cues", .summary = "print the sentences that Play shows, as a table"},
+};
 constexpr Example runExamples[] = {
     {"lockstep run run.lockstep", "run a script and print its transcript"},
     {"lockstep run --json - < run.lockstep", "read a script from standard input and print JSON"},
@@ -206,17 +210,18 @@ constexpr CommandSpec commands[] = {
                     "is itself a valid script. If an expect fails, the failure is reported and the "
                     "script continues. Use - to read the script from standard input.",
      .rest = {"SCRIPT|-", 1, 1, "a script, or - for standard input", script},
-     .options = listOptions,
+     .options = runOptions,
      .examples = runExamples,
      .alsoCalled = "play start exec execute replay step"},
     {.name = "check",
      .run = checkLessons,
-     .summary = "check lessons for errors",
+     .summary = "check lessons and scripts for errors",
      .description =
          "Runs each lesson and checks its format, links, answers and goals against the simulation. "
-         "Each PATH is a lesson file, a folder or a course pack. Without a PATH, checks the "
-         "built-in lessons.",
-     .rest = {"[PATH...]", 0, anyNumber, "lessons", {Source::files, ".md .zip"}},
+         "Each PATH is a lesson file, a folder, a course pack, or a .lockstep script, whose notes "
+         "are "
+         "checked against its run. Without a PATH, checks the built-in lessons.",
+     .rest = {"[PATH...]", 0, anyNumber, "lessons", {Source::files, ".md .zip .lockstep"}},
      .options = checkOptions,
      .examples = checkExamples,
      .alsoCalled = "test lint validate verify"},

@@ -8,6 +8,7 @@ add_library(lockstep_slides STATIC
     live_deck.cpp
     live_diagram.cpp
     live_page.cpp
+    note_check.cpp
     page_breaks.cpp page_layout.cpp
     placement.cpp
     placement_search.cpp

@@ -16,6 +16,7 @@
 #include "lesson/stops.h"
 #include "script/text.h"
 #include "session/stage/lesson_view.h"
+#include "slides/note_check.h"
 #include "slides/renderer.h"
 
 namespace lockstep::slides {
@@ -320,6 +321,11 @@ lesson::CheckOptions checkOptions(bool strict, const Catalog& catalog,
         checker.checkPages(measuresText);
         if (measuresText) checker.checkSlides();
         if (measuresLabels && lesson.meta.isLecture) checker.warnAboutSmallLabels();
+    };
+    options.checkNotes = [&catalog, &figures](const lesson::Code& source,
+                                              const std::vector<Reference>& panels,
+                                              lesson::Faults& errors) {
+        checkNotes(source, panels, catalog, figures, errors);
     };
     options.chartIds = [&figures](const TopicInfo& info) {
         std::vector<std::string> ids;

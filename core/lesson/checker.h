@@ -31,6 +31,10 @@ struct CheckOptions {
         checkPractice = {};
     // The ids of a topic's charts. Without it, a scenario may name any chart.
     std::function<std::vector<std::string>(const TopicInfo&)> chartIds = {};
+    // Checks the notes of a scenario that plays without errors.
+    std::function<void(const Code& script, const std::vector<Reference>& panels,
+                       Faults& errors)>
+        checkNotes = {};
     // Only browsers will show the lessons, and they draw all of an SVG file.
     bool isForBrowser = false;
 };

@@ -182,6 +182,27 @@ void checkRulesAndFlaws(const Sandbox& sandbox, const TopicInfo& topic,
     }
 }
 
+// A lesson beside a file on disk need not be built in yet.
+void checkRuleLessons(const Sandbox& sandbox, const LessonFile& file,
+                      Faults& faults) {
+    const std::vector<std::string> ids = embeddedLessonIds();
+    for (const Sandbox::Rule& rule : sandbox.rules) {
+        const std::string& id = rule.lesson.name;
+        std::error_code ignored;
+        if (id.empty() || std::ranges::count(ids, id) > 0 ||
+            (!file.embedded && std::filesystem::exists(
+                                   file.folder / ".." / (id + ".md"), ignored)))
+            continue;
+        faults.add(
+            rule.lesson.place,
+            text::message(
+                "unknown lesson {id}{hint}",
+                {{"id", script::shown(id)},
+                 {"hint", script::didYouMean(
+                              id, ids, "use an id from 'lockstep lessons'")}}));
+    }
+}
+
 void checkConditions(const Sandbox& sandbox, const Timeline& run,
                      Faults& faults) {
     std::vector<Fault> found;
@@ -261,7 +282,8 @@ void checkScreen(const Sandbox& sandbox, const Sandbox::Example& scenario,
 }
 
 void checkSandbox(const Sandbox& sandbox, const TopicInfo& topic,
-                  const Catalog& catalog, Faults& faults) {
+                  const Catalog& catalog, const CheckOptions& options,
+                  Faults& faults) {
     std::shared_ptr<Timeline> run;
     for (const Sandbox::Example& example : sandbox.scenarios) {
         std::vector<Fault> found;
@@ -269,6 +291,8 @@ void checkSandbox(const Sandbox& sandbox, const TopicInfo& topic,
             run = std::move(played);
             checkScreen(sandbox, example, *run, faults);
         }
+        if (found.empty() && options.checkNotes)
+            options.checkNotes(example.script, example.panels, faults);
         faults.addAll(found);
     }
     faults.require(!sandbox.scenarios.empty(), {1, 1},
@@ -292,7 +316,8 @@ void checkSandboxes(const std::vector<LessonFile>& files,
         const Sandbox sandbox = readSandbox(file.text, faults);
         const auto* topic = catalog.find(file.folder.filename().string());
         if (topic && faults.none()) {
-            checkSandbox(sandbox, topic->info(), catalog, faults);
+            checkSandbox(sandbox, topic->info(), catalog, options, faults);
+            checkRuleLessons(sandbox, file, faults);
             if (options.chartIds)
                 checkFirstCharts(sandbox, options.chartIds(topic->info()),
                                  faults);

@@ -9,6 +9,7 @@
 #include "lesson/choice_order.h"
 #include "lesson/run.h"
 #include "lesson/slide_figure.h"
+#include "lesson/stopwatch.h"
 
 namespace lockstep::lesson {
 
@@ -27,6 +28,25 @@ std::vector<Node> textFrom(const std::string& words) {
     return {paragraph({std::move(text)})};
 }
 
+// A note marks a new term as **term**, and has no other markup.
+std::vector<Node> textOfNote(const Note& note) {
+    std::vector<Node> words;
+    const auto addText = [](std::vector<Node>& nodes, std::string_view text) {
+        if (!text.empty()) nodes.emplace_back().text = text;
+    };
+    std::string_view rest = note.text;
+    for (std::size_t open = 0; (open = rest.find("**")) != rest.npos;) {
+        const std::size_t close = rest.find("**", open + 2);
+        if (close == rest.npos) break;
+        addText(words, rest.substr(0, open));
+        words.emplace_back().kind = NodeKind::strong;
+        addText(words.back().children, rest.substr(open + 2, close - open - 2));
+        rest.remove_prefix(close + 2);
+    }
+    addText(words, rest);
+    return {paragraph(std::move(words))};
+}
+
 void append(std::vector<Node>& nodes, const std::vector<Node>& more) {
     nodes.insert(nodes.end(), more.begin(), more.end());
 }
@@ -34,7 +54,9 @@ void append(std::vector<Node>& nodes, const std::vector<Node>& more) {
 Stop noteStop(const Note& note, const std::shared_ptr<Timeline>& run,
               int branch, Step step) {
     Stop stop;
-    stop.text = textFrom(note.text);
+    stop.text = textOfNote(note);
+    if (!note.options.reason.empty())
+        stop.notes = textFrom(note.options.reason);
     stop.run = run;
     stop.at = {branch, step, note.time};
     return stop;
@@ -249,7 +271,7 @@ private:
             for (; read < notes.size(); ++read) {
                 close(true);
                 open(Kind::note);
-                stop_.text = textFrom(notes[read].text);
+                stop_.text = textOfNote(notes[read]);
                 stop_.at = {branch, step, notes[read].time};
                 isAny = true;
             }
@@ -300,16 +322,25 @@ std::vector<Stop> stopsOf(const Lesson& lesson, const Catalog& catalog,
     return StopFinder(lesson, catalog, faults).find();
 }
 
+bool fitsCallout(std::string_view note) {
+    constexpr std::size_t maxWords = 30;
+    return countWords(note) <= maxWords;
+}
+
 std::vector<Stop> stopsOf(const std::shared_ptr<Timeline>& run) {
     std::vector<Stop> stops;
-    const auto branches = run->branches();
-    for (std::size_t at = 0; at < branches.size(); ++at) {
-        const int branch = static_cast<int>(at);
-        for (Step step = branches[at].fork; step <= branches[at].tip; ++step) {
-            for (const Note& note : run->notesOn(branch, step))
+    bool allFit = true;
+    const auto branches = std::ssize(run->branches());
+    for (int branch = 0; branch < branches; ++branch) {
+        for (const Step step : run->notedStepsOn(branch)) {
+            for (const Note& note : run->notesOn(branch, step)) {
                 stops.push_back(noteStop(note, run, branch, step));
+                allFit = allFit && fitsCallout(note.text);
+            }
         }
     }
+    for (std::size_t i = 0; allFit && i < stops.size(); ++i)
+        stops[i].cue = i;
     return stops;
 }
 

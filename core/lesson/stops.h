@@ -40,7 +40,12 @@ struct Stop {
     RunPosition at;
     View view;
     std::vector<std::size_t> choiceOrder;  // indexes, from top to bottom
+    // For a script whose notes all fit callouts: its index among them.
+    std::optional<std::size_t> cue = {};
 };
+
+// A longer note would cover the diagram, so it is shown as text beside it.
+bool fitsCallout(std::string_view note);
 
 // A sheet that nobody has worked on, for View::work. Null without a sheet.
 std::shared_ptr<const exercises::Work> displayedSheet(

@@ -51,6 +51,11 @@ std::string setNoteOption(NoteOptions& options, const NoteKeyword& keyword,
         return text::message("invalid option of note; write it as {example}",
                              {{"example", keyword.example}});
     }
+    if (keyword.text ? !(options.*keyword.text).empty()
+                     : isExperiment && !options.experiment.empty()) {
+        return text::message("the note has {option} twice; remove one",
+                             {{"option", keyword.word}});
+    }
     if (keyword.flag) options.*keyword.flag = true;
     if (keyword.text) options.*keyword.text = values.front().text;
     if (keyword.list) {
@@ -60,10 +65,11 @@ std::string setNoteOption(NoteOptions& options, const NoteKeyword& keyword,
     std::vector<Fault> errors;
     if (keyword.text == &NoteOptions::condition)
         readExpression(options.condition, 1, errors);
-    if (Fault error;
-        isExperiment &&
-        !parseAction(values[1].text, run.topic().info(), run.setup(), error))
-        return error.message;
+    for (std::size_t i = 1; isExperiment && i < values.size(); ++i) {
+        if (Fault error; !parseAction(values[i].text, run.topic().info(),
+                                      run.setup(), error))
+            return error.message;
+    }
     return errors.empty() ? std::string() : errors.front().message;
 }
 

@@ -16,6 +16,7 @@ lockstep_test(test_cli
   image_export_test.cpp
   import_test.cpp
   lessons_test.cpp
+  notes_test.cpp
   process.cpp
   publish_test.cpp
   reach_test.cpp

@@ -136,6 +136,23 @@ TEST_F(Stops, AScriptHasItsNotesBranchAfterBranch) {
     EXPECT_EQ(run->branch(), 1);
 }
 
+TEST_F(Stops, ANotesTermIsBoldAndItsReasonIsForTheSpeaker) {
+    std::vector<Fault> errors;
+    const auto stopsWith = [&](const std::string& lines) {
+        return stopsOf(playScript({"topic raft\n" + lines, {}}, catalog_, errors));
+    };
+    stops_ = stopsWith("note \"A **term** has 2**3 *votes*.\" why \"Because.\"\n");
+    EXPECT_EQ(headlineOf(stops_.at(0)), "A term has 2**3 *votes*.");
+    EXPECT_EQ(stops_[0].text.at(0).children.at(1).kind, NodeKind::strong);
+    EXPECT_EQ(plainText(stops_[0].notes), "Because.");
+    EXPECT_EQ(stops_[0].cue, 0U);
+
+    std::string paragraph = "note";
+    for (int word = 0; word < 31; ++word)
+        paragraph += " word";
+    EXPECT_EQ(stopsWith("note Short.\n" + paragraph + '\n').at(0).cue, std::nullopt);
+}
+
 // --- Lectures -----------------------------------------------------------------------------------
 
 std::string withKind(const std::string& body, const std::string& kind) {

@@ -12,6 +12,7 @@ lockstep_test(test_script
   hostile_test.cpp
   joining_test.cpp
   json_test.cpp
+  note_test.cpp
   open_offers_test.cpp
   play_test.cpp
   reader_test.cpp
