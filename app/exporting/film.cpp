@@ -27,10 +27,10 @@ bool paintsAlike(const Mark& a, const Mark& b) {
     return a.place == b.place && a.layer == b.layer && a.parts == b.parts;
 }
 
-// Captions and slide text switch at once, instead of sliding or fading in.
+// Captions, callouts and slide text switch at once, instead of sliding or fading in.
 Figure withTextOf(Figure picture, const Figure& now) {
     const auto isText = [](const Mark& mark) {
-        return mark.id == "caption" || isOutsideDiagram(mark);
+        return mark.id == "caption" || mark.id.kind() == "cue" || isOutsideDiagram(mark);
     };
     std::erase_if(picture.marks, isText);
     std::copy_if(now.marks.begin(), now.marks.end(), std::back_inserter(picture.marks), isText);

@@ -104,6 +104,12 @@ bool addWay(const Deck::Sink& add, const Slide& from, const Slide& to, const ses
     return true;
 }
 
+// For words that are in the picture. SubtitleTimer waits for the others.
+double readingSecondsOf(const Slide& slide) {
+    if (slide.cue) return slide.cue->readingSeconds();
+    return slide.isCover() ? secondsToRead(plainText(slide.blocks)) : 0;
+}
+
 bool needsTitleSlide(const Plan& plan, const std::vector<Slide>& all) {
     const bool isDeck = lookFor(plan, all.size()).layout.isSlide && holdsAll(plan, all.size()) &&
                         plan.text && all.size() > 1;
@@ -216,9 +222,7 @@ bool Deck::drawSlide(const Sink& add, bool hasMotion) {
         arranged_ = renderer_.arrangeGroup(slides_, arranged_, plan_.title);
     const Slide& slide = slides_[next_];
     const session::Pace pace = paceOf(plan_, slides_[next_ + (moves ? 1 : 0)], figures_);
-    // The subtitle of a title slide is on the slide.
-    const double reading =
-        waitsForReaders() && slide.isCover() ? secondsToRead(plainText(slide.blocks)) : 0;
+    const double reading = waitsForReaders() ? readingSecondsOf(slide) : 0;
     for (const drawing::Figure& page : renderer_.draw(slide)) {
         if (!add({page, slide.title, plan_.hasNotes() ? slide.notes : "", true, page.time,
                   std::max(0.0, reading - defaultHoldSeconds), webLinksOf(slide)}))

@@ -62,6 +62,8 @@ LiveDeck::LiveDeck(session::PresentationController& player, session::Simulation&
 LiveDeck::~LiveDeck() {
     simulation_.diagram.takesBackgroundClick = {};
     player_.cutsTo = {};
+    simulation_.presenter.isOnSlide = false;
+    simulation_.presenter.slideCue.reset();
 }
 
 void LiveDeck::addTitleSlide(const std::string& subtitle) {
@@ -113,6 +115,14 @@ const Slide& LiveDeck::fittedSlide(std::size_t stop) {
     return fitted_[stop];
 }
 
+// A symbol or a lane arrives with its sentence.
+session::Cue LiveDeck::cueOnTheWay(std::size_t stop) const {
+    session::Cue silent;
+    if (stop > 0 && stop <= deck_.size() && deck_[stop - 1].cue)
+        silent.options = deck_[stop - 1].cue->options;
+    return silent;
+}
+
 Slide LiveDeck::currentSlide() {
     Slide slide;
     slide.footer = player_.presentation().title;
@@ -120,13 +130,14 @@ Slide LiveDeck::currentSlide() {
         const auto index = static_cast<std::size_t>(player_.view().number);
         slide = index < deck_.size() ? fittedSlide(index) : slideOf(*stop);
         if (player_.view().isMoving) slide.blocks = slide.blocksOnTheWay;
+        if (player_.view().isMoving && slide.cue) slide.cue = cueOnTheWay(index);
         if (player_.votes()) addVotes(slide, *player_.votes());
     }
     return slide;
 }
 
 void LiveDeck::layOutLiveRun(drawing::Size size) {
-    const session::Cue* cue = simulation_.playback.cue();
+    const session::Cue* cue = simulation_.presenter.cue();
     slide_ = titleSlide(cue ? cue->plainSentence() : "", {});
     slide_.layout = lesson::SlideLayout::wide;
     pages_ = {{size, 0, slide_.title, {}, {}}};
@@ -157,7 +168,7 @@ void LiveDeck::layOutSlide(drawing::Size size) {
         slide_.placement.value_or(isTall(size) ? widePlacement(size, narrationHeight) : standard);
     placement_ = lacksDiagram || options.needsColumn ? standard : preferred;
     const double labelPoints = placement_.labelPoints * options.zoom;
-    if (options.zoom > 1 && hasDiagram() && !placement_.hasFullHeightColumn())
+    if (options.zoom > 1 && hasDiagram() && !slide_.cue && !placement_.hasFullHeightColumn())
         placement_ = standard;
     if (options.needsWidth && !options.needsColumn) placement_ = widePlacement(size, 0);
     placement_.labelPoints = labelPoints;
@@ -175,8 +186,10 @@ void LiveDeck::layOut(const Options& options) {
         beforeWhatIf_ = PagePosition{page_, showsTitle_};
     if (player_.mode() != session::PresentationMode::slide) showsTitle_ = false;
     const drawing::Size size = pageFor(options.screen);
+    simulation_.presenter.isOnSlide = !isLive();
     // On a wider screen, longer lines of text would only be harder to read.
     isLive() ? layOutLiveRun(size) : layOutSlide({drawing::slideSize.width, size.height});
+    simulation_.presenter.slideCue = slide_.cue;
     chart_ = options.chart && *options.chart < charts().size() ? drawChart(charts()[*options.chart])
                                                                : drawing::Figure();
     for (drawing::Figure& page : pages_)

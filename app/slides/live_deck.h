@@ -86,6 +86,7 @@ private:
     void goBack();
     void arrangeNewStops();
     const Slide& fittedSlide(std::size_t stop);
+    session::Cue cueOnTheWay(std::size_t stop) const;
     Slide currentSlide();
     void layOutSlide(drawing::Size size);
     void layOutLiveRun(drawing::Size size);

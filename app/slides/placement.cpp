@@ -72,6 +72,15 @@ drawing::Rect footerArea(drawing::Size page) {
 
 Placement standardPlacement(drawing::Size page) { return besideText(page, 630.0 / 1280); }
 
+Placement stagePlacement(drawing::Size page) {
+    // At this width, two lines hold any callout, and figures::slideDiagramSize fits above them.
+    constexpr double scale = drawing::slideSize.width / 800;
+    return {{0, 0, page.width, footerArea(page).y + bandOverlap},
+            bodyArea(page),
+            {},
+            scale * drawing::size::small * drawing::pointsPerPixel};
+}
+
 Placement shortTextPlacement(drawing::Size page) {
     Placement placement = besideText(page, 770.0 / 1280);
     placement.diagram.y -= bandOverlap;

@@ -42,6 +42,8 @@ drawing::Rect footerArea(drawing::Size page);
 
 // The diagram gets figures::slideDiagramSize, which every topic can fill, with the text beside it.
 Placement standardPlacement(drawing::Size page);
+// For the stage's picture, which has everything above the footer.
+Placement stagePlacement(drawing::Size page);
 Placement shortTextPlacement(drawing::Size page);
 Placement widePlacement(drawing::Size page, double textHeight);
 Placement pollPlacement(drawing::Size page, double questionHeight);

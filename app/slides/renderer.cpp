@@ -10,9 +10,8 @@
 #include "drawing/slide_page.h"
 #include "drawing/transform.h"
 #include "figures/sheet.h"
-#include "session/playback/milestone_text.h"
-#include "session/playback/narration.h"
 #include "session/playback/resting_instant.h"
+#include "session/stage/cue_frame.h"
 #include "session/stage/lesson_view.h"
 
 namespace lockstep::slides {
@@ -35,21 +34,19 @@ void Renderer::prepare(const std::vector<Slide>& slides) {
 }
 
 figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
-    figures::View view{size, layout_.text && !layout_.isSlide};
+    const bool hasCaption = !slide.caption.empty() || slide.view.findings;
+    figures::View view{size, layout_.text && !layout_.isSlide && hasCaption};
     view.captionText = slide.caption;
     view.tables = layout_.tables;
     view.isSlide = layout_.isSlide;
     if (layout_.isSlide || layout_.keepsTextSize) view.minScale = figures::slideMinScale;
+    if (showsText() && slide.cue) view.minScale = 1;
     session::applyLessonView(view, slide.view, slide.run->topic().info());
     view.state = slide.state;
     const auto reserved = reserved_.find(slide.run.get());
     if (view.state.reserved.empty() && reserved != reserved_.end())
         view.state.reserved = reserved->second;
     if (lesson::positionOf(*slide.run) != slide.at) lesson::moveTo(*slide.run, slide.at);
-    if (slide.caption.empty() && session::isHidden(mainEvent(slide.run->events()), slide.view))
-        view.captionText = session::hiddenEventText;
-    if (view.caption && view.captionText.empty() && !view.work && !view.findings)
-        view.captionText = session::sentenceForSeveral(slide.run->moment());
     if (!view.state.instant.time && layout_.isSlide)
         view.state.instant = session::restingInstant(slide.run->moment(), slide.view);
     return view;
@@ -59,7 +56,9 @@ drawing::Figure Renderer::drawFigure(const Slide& slide, drawing::Size size) con
     const figures::TopicFigures* topic = figures_.find(slide.run->topic().info().id);
     if (!topic) return {};
     const figures::View view = viewOf(slide, size);
-    return figures::buildFigure(*topic, slide.run->moment(), view);
+    if (!slide.cue) return figures::buildFigure(*topic, slide.run->moment(), view);
+    return frameOfCue(*topic, *slide.run, view, *slide.cue, lanes_[slide.run.get()],
+                      layout_.text && !session::mustStaySilent(slide.view));
 }
 
 SlideDiagram Renderer::drawDiagram(const Slide& slide, const Placement& placement) const {
@@ -70,7 +69,7 @@ SlideDiagram Renderer::drawDiagram(const Slide& slide, const Placement& placemen
     if (view.work && !figures::showsTopic(*view.work->sheet))
         return {figures::buildFigure(*topic, moment, view), {}};
     const figures::Diagram diagram = figures::diagramFor(*topic, moment, view);
-    SlideDiagram drawn{figures::buildFigure(*topic, moment, view), panelsShown(diagram, view)};
+    SlideDiagram drawn{drawFigure(slide, view.size), panelsShown(diagram, view)};
     for (const figures::Panel& panel : diagram.panels)
         if (std::count(drawn.panels.begin(), drawn.panels.end(), panel.name) > 0)
             drawn.sizes.push_back({panel.name, panel.placements, {}});
@@ -110,6 +109,7 @@ std::vector<drawing::Figure> Renderer::layOut(const Slide& slide, const Placemen
 Placement Renderer::placementOf(std::span<const Slide> slides) {
     if (showsFigure(slides.front())) return figurePlacement(slides.front(), pages_, compose_);
     if (!slides.front().hasDiagram()) return {{}, bodyArea(layout_.size)};
+    if (slides.front().cue) return stagePlacement(layout_.size);
     return choosePlacement(slides, pages_, [this](const Slide& slide, const Placement& placement) {
         return drawDiagram(slide, placement);
     });

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "figures/view.h"
+#include "session/stage/second_lane.h"
 #include "slides/figure_slide.h"
 #include "slides/placement_search.h"
 
@@ -16,7 +17,7 @@ inline constexpr double slideDiagramScale =
 
 struct Layout {
     drawing::Size size{960, 640};
-    // True: the slide's text, or on a picture its caption. False: only the diagram.
+    // True: the slide's text or callout, or on a picture its caption. False: only the diagram.
     bool text = true;
     bool tables = true;
     bool crop = false;           // removes the empty space around a picture
@@ -75,6 +76,7 @@ private:
     FigureComposer compose_;  // without one, the area of a figure stays empty
     PageLayout pages_;
     std::map<const Timeline*, figures::ReservedSpace> reserved_;
+    mutable std::map<const Timeline*, session::SecondLane> lanes_;
     drawing::Rect painted_;  // by any of the slides
 };
 

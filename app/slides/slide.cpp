@@ -6,15 +6,15 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "kernel/step_trace.h"
 #include "lesson/branding.h"
 #include "lesson/grader.h"
 #include "lesson/images.h"
 #include "lesson/math_spans.h"
 #include "lesson/results.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/narration.h"
+#include "session/playback/cue_words.h"
 #include "session/presentation/presentation_controller.h"
+#include "session/stage/cue_frame.h"
 #include "slides/sheet_options.h"
 
 namespace lockstep::slides {
@@ -77,17 +77,29 @@ lesson::Node bulletsOf(const std::vector<lesson::Node>& paragraphs) {
     return list;
 }
 
-// The situation in force, unless the step is an action or a milestone that does not begin it.
-session::SituationPointer situationToTell(const Timeline& run, session::CueTable& cues) {
-    session::SituationPointer situation = cues.situationAt(run.step());
-    if (!run.currentBreaks().empty()) return nullptr;
-    if (!situation || situation->step == run.step()) return situation;
-    const auto isNews = [&](const Event& event) {
-        return event.sentence.flaw || (event.kind->weight == Weight::milestone &&
-                                       !session::isRoutine(*event.kind, cues.content()));
-    };
-    if (std::ranges::any_of(run.events(), isNews)) return nullptr;
-    return StepTrace(run, run.step()).at(run.step()).isByClock ? situation : nullptr;
+void setCue(Slide& slide, session::Cue cue) {
+    slide.view.isUntitled = true;
+    slide.title = cue.sentence.empty() ? slide.run->topic().info().title : cue.plainSentence();
+    // For a step, a figure's frame has a shorter caption of its own.
+    if (cue.situation || cue.source == session::Cue::Source::note) slide.caption = slide.title;
+    slide.notes = cue.reason;
+    slide.state.instant = instantOf(cue);
+    slide.cue = std::move(cue);
+}
+
+session::Cue cueOfPicture(const Timeline& run, session::CueTable& cues, bool isStepping) {
+    session::Cue cue = cues.here(run.time(), isStepping);
+    if (!lesson::fitsCallout(cue.sentence)) cue = session::cueOfStep(run, cues.content());
+    if (cue.source != session::Cue::Source::note)
+        cue.options = session::noteInForce(cues.notes(), run, run.time());
+    cue.time = run.time();
+    return cue;
+}
+
+// A milestone's picture rests where Play does, with its messages in flight.
+void restLikePlay(Timeline& run, session::CueTable& cues) {
+    const std::span<const session::Cue> here = cues.between(run.step(), run.step());
+    if (!here.empty() && here.back().eventStep == run.step()) run.wait(here.back().time);
 }
 
 }  // namespace
@@ -101,6 +113,10 @@ Slide slideOf(const Stop& stop) {
     if (isEnd || lacksImage) slide.layout = lesson::SlideLayout::text;
     slide.at = stop.at;
     slide.view = stop.view;
+    if (stop.cue) {
+        setCue(slide, session::cueOfNote(session::notesOf(*stop.run), *stop.cue));
+        return slide;
+    }
     slide.blocksOnTheWay = headingAndQuestion(stop, nullptr);
     slide.blocks = headingAndQuestion(stop, stop.key ? &*stop.key : nullptr);
     for (const lesson::Node& node : isEnd ? std::vector{bulletsOf(stop.text)} : stop.text)
@@ -113,30 +129,25 @@ Slide slideOf(const Stop& stop) {
     return slide;
 }
 
-Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
-              std::shared_ptr<session::CueTable> cues) {
-    session::Narration narration = session::narrate(*run, Citations::omit);
+figures::Instant instantOf(const session::Cue& cue) {
+    return {cue.isBeforeSending, true, cue.time, cue.isFirstOfTwo ? cue.event->kind : nullptr};
+}
+
+Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue) {
+    if (session::mustStaySilent(view)) cue = {.time = cue.time};
     Slide slide;
-    if (const session::SituationPointer situation = cues ? situationToTell(*run, *cues) : nullptr)
-        slide.caption = situation->headline(run->world());
-    if (!slide.caption.empty()) {
-        const session::SituationPointer told = cues->situationAt(run->step());
-        narration.what = slide.caption;
-        narration.why = told->fill(told->spec->reasons, run->world());
-    }
-    slide.cues = std::move(cues);
     slide.run = run;
     slide.at = lesson::positionOf(*run);
     slide.view = view;
-    const bool isHidden = session::isHidden(narration.event, view);
-    slide.title = isHidden ? session::hiddenEventText : narration.what;
-    addPlain(slide.blocks, Block::Kind::lead, slide.title);
-    // At the start, the narration only explains the window's controls.
-    if (!view.isAsking && !isHidden && run->step() > 0) {
-        slide.notes = session::narrate(*run).why;
-        addPlain(slide.blocks, Block::Kind::text, narration.why);
-    }
-    slide.isNarration = true;
+    setCue(slide, std::move(cue));
+    return slide;
+}
+
+Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
+              std::shared_ptr<session::CueTable> cues) {
+    session::CueTable own(*run);
+    Slide slide = slideOfCue(run, view, cueOfPicture(*run, cues ? *cues : own, !cues));
+    slide.cues = std::move(cues);
     return slide;
 }
 
@@ -154,19 +165,13 @@ std::vector<Slide> slidesOf(const std::vector<Stop>& stops) {
     return slides;
 }
 
-Slide slideOnTheWay(const Slide& next, const std::string& headline, const std::string& detail) {
+Slide slideOnTheWay(const Slide& next) {
     Slide slide = next;
     slide.blocks = next.blocksOnTheWay;
-    if (next.isNarration && next.placement && next.placement->text.height < 1) {
-        // The diagram takes the whole body, so the two lines go above and below it.
-        if (!headline.empty()) slide.blocks.clear();
-        addPlain(slide.blocks, Block::Kind::heading, headline);
-        if (!detail.empty()) slide.footer = detail;
-    } else if (blocksOfKind(slide.blocks, Block::Kind::question).empty()) {
-        addPlain(slide.blocks, next.isNarration ? Block::Kind::lead : Block::Kind::text, headline);
-        if (next.isNarration) addPlain(slide.blocks, Block::Kind::text, detail);
-    }
-    slide.caption = headline;
+    slide.title.clear();
+    slide.caption = slide.blocks.empty() ? next.run->topic().info().title
+                                         : lesson::plainText(slide.blocks.front().nodes);
+    if (slide.cue) slide.cue->sentence.clear();
     slide.view.emphasis = {};
     if (slide.view.work && slide.view.work->showsAnswers) slide.view.work = nullptr;
     return slide;
@@ -271,8 +276,8 @@ std::vector<Slide> slidesOf(const std::shared_ptr<Timeline>& run, const std::vec
         // Slides of consecutive steps tell each step, not the situation that lasts through them.
         const bool isStepping = std::ranges::binary_search(steps, step + 1) ||
                                 (!slides.empty() && slides.back().at.step + 1 == step);
-        const bool tellsEvent = isStepping && !cues->situationBeginningAt(step);
-        slides.push_back(slideOf(run, {}, tellsEvent ? nullptr : cues));
+        if (!isStepping && !isLast) restLikePlay(*run, *cues);
+        slides.push_back(slideOfCue(run, {}, cueOfPicture(*run, *cues, isStepping)));
         slides.back().cues = cues;
     }
     return slides;

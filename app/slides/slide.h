@@ -8,6 +8,7 @@
 
 #include "figures/panel.h"
 #include "lesson/stops.h"
+#include "session/playback/cue.h"
 #include "slides/placement.h"
 
 namespace lockstep::session {
@@ -25,7 +26,7 @@ struct VoteBar {
 
 // A piece of a slide's text.
 struct Block {
-    enum class Kind { heading, lead, question, text, choice, rightChoice, wrongChoice, answer };
+    enum class Kind { heading, question, text, choice, rightChoice, wrongChoice, answer };
     Kind kind = Kind::text;
     std::vector<lesson::Node> nodes;
     std::optional<std::size_t> choice = {};  // its index in the question
@@ -42,11 +43,12 @@ struct Slide {
     // Shown while the run is still playing up to this slide, so it gives nothing away.
     std::vector<Block> blocksOnTheWay;
     std::string title;    // one sentence, for outlines
-    std::string caption;  // for a diagram without the blocks; if empty, the step's narration
+    std::string caption;  // for a diagram without the blocks
     std::string notes;    // for the speaker, one paragraph per line
 
-    std::shared_ptr<session::CueTable> cues = {};  // of a run that no lesson describes
-    bool isNarration = false;  // its text is what its step did, not a lesson's or a note's
+    // Without a lesson's text, the slide is the stage's picture, and this is its callout.
+    std::optional<session::Cue> cue = {};
+    std::shared_ptr<session::CueTable> cues = {};  // of its run, if slides share them
     // Renderer::arrange() sets these.
     std::optional<Placement> placement = {};
     std::string footer = {};
@@ -60,13 +62,18 @@ struct Slide {
     }
 };
 
+// How far the picture of a cue is through its step.
+figures::Instant instantOf(const session::Cue& cue);
+
 Slide slideOf(const lesson::Stop& stop);
-// The run's current step with its narration.
+// The run's current step. With `cues`, it tells the situation instead of a routine step.
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view = {},
               std::shared_ptr<session::CueTable> cues = {});
+// The same with a given cue. Without a sentence, the slide has no callout.
+Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue);
 std::vector<Slide> slidesOf(const std::vector<lesson::Stop>& stops);
-// The picture on the way to `next`, under a caption of one or two lines.
-Slide slideOnTheWay(const Slide& next, const std::string& headline, const std::string& detail);
+// The picture on the way to `next`, without the words that it leads to.
+Slide slideOnTheWay(const Slide& next);
 Slide titleSlide(const std::string& title, const std::string& subtitle);
 
 // The footer of the slide's pack, or else `otherwise`.

@@ -128,7 +128,7 @@ private:
     }
 
     drawing::Text textStyle(Kind kind) const {
-        const bool isBold = kind == Kind::lead || kind == Kind::answer;
+        const bool isBold = kind == Kind::answer;
         return {{}, {}, size_, isBold ? drawing::Weight::semibold : drawing::Weight::regular};
     }
 

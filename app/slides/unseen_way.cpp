@@ -71,8 +71,8 @@ bool hasAnimatedPanel(const lesson::View& view) {
 
 bool playsUnseen(const lesson::RunPosition& from, const Slide& to, const Renderer& renderer,
                  const figures::FigureCatalog& figures) {
-    // A narrated slide tells each step in words.
-    if (!to.run || !to.hasDiagram() || to.isNarration) return false;
+    // The stage shows whatever happens between its cues.
+    if (!to.run || !to.hasDiagram() || to.cue) return false;
     const figures::TopicFigures* topic = figures.find(to.run->topic().info().id);
     if (!topic || from.branch != to.at.branch || from >= to.at) return false;
     if (to.view.figure) return true;
@@ -89,7 +89,7 @@ bool playsUnseen(const lesson::RunPosition& from, const Slide& to, const Rendere
     if (total < longestStillSeconds / 2) return false;
 
     const Placement placement = to.placement.value_or(standardPlacement(drawing::slideSize));
-    Slide shown = slideOnTheWay(to, {}, {});
+    Slide shown = slideOnTheWay(to);
     shown.state.instant.isNarrated = false;
     drawing::Figure previous;
     double stillSeconds = 0;

@@ -35,8 +35,7 @@ public:
         constexpr double silentSeconds = 0.4;
         Passage& rest = way_.emplace_back(Passage{{cue.branch, cue.step, cue.time}, cue.time});
         rest.seconds = isTold ? cue.readingSeconds() : silentSeconds;
-        rest.instant = {cue.isBeforeSending, true, cue.time,
-                        cue.isFirstOfTwo ? cue.event->kind : nullptr};
+        rest.instant = instantOf(cue);
         if (isTold) rest.cue = cue;
     }
 
@@ -89,40 +88,59 @@ private:
     std::vector<Passage> way_;
 };
 
+// The cues on which Play rests before it reaches the slide's own.
+std::vector<session::Cue> restsBefore(const Slide& from, const Slide& to,
+                                      session::CueTable& table) {
+    if (!to.cue) return session::stopsBetween(table, from.at.step, to.at.step, false);
+    std::vector<session::Cue> rests =
+        session::stopsBetween(table, from.at.step, to.at.step + 1, true);
+    std::erase_if(rests, [&](const session::Cue& cue) {
+        const bool isEarlier = cue.step < to.at.step || (cue.isFirstOfTwo && to.cue->event);
+        return !isEarlier || cue.sentence == to.cue->sentence || !lesson::fitsCallout(cue.sentence);
+    });
+    return rests;
+}
+
 }  // namespace
 
 std::vector<Passage> wayBetween(const Slide& from, const Slide& to, const session::Pace& pace,
                                 int samplesPerSecond, bool followsClock) {
     const bool leadsThere =
         from.run == to.run && to.hasDiagram() && from.at.branch == to.at.branch && from.at < to.at;
-    if (!leadsThere) return {};
+    if (!leadsThere || (to.cue && to.cue->options.startsOver)) return {};
     Timeline& run = *to.run;
     lesson::moveTo(run, to.at);
-    // Between an author's slides, only the author speaks.
+    // Between a lesson's slides, only the author speaks.
+    session::CueTable own(run, lesson::builtInSandbox(run.topic().info().id),
+                          to.cue && !to.cues ? session::notesOf(run) : session::PlacedNotes());
     std::vector<session::Cue> stops;
-    if (pace.kind == session::Pace::Kind::guided) {
-        session::CueTable own(run, lesson::builtInSandbox(run.topic().info().id), {});
-        stops = session::stopsBetween(to.cues ? *to.cues : own, from.at.step, to.at.step,
-                                      to.isNarration);
-    }
+    if (pace.kind == session::Pace::Kind::guided)
+        stops = restsBefore(from, to, to.cues ? *to.cues : own);
     WayBuilder builder(run, pace, samplesPerSecond, followsClock);
     lesson::RunPosition at = from.at;
     for (const session::Cue& stop : stops) {
         builder.addLeg(at, stop);
-        builder.addRest(stop, to.isNarration);
+        builder.addRest(stop, to.cue.has_value());
         at = {stop.branch, stop.step, stop.time};
     }
-    session::Cue end{session::Cue::Source::step, to.at.branch, to.at.step, to.at.time};
-    end.eventStep = end.step;
+    session::Cue end = to.cue.value_or(session::Cue{.eventStep = to.at.step});
+    std::tie(end.branch, end.step, end.time) = std::tie(to.at.branch, to.at.step, to.at.time);
     builder.addLeg(at, end);
     lesson::moveTo(run, to.at);
-    return builder.take();
+    std::vector<Passage> way = builder.take();
+    // A symbol or a lane arrives with its sentence.
+    for (Passage& passage : way) {
+        if (passage.cue.source == session::Cue::Source::note || !from.cue) continue;
+        passage.cue.options.hidden = from.cue->options.hidden;
+        passage.cue.options.lane = from.cue->options.lane;
+    }
+    return way;
 }
 
 Slide slideOf(const Passage& passage, const Slide& to) {
-    const std::string sentence = passage.cue ? passage.cue->plainSentence() : "";
-    Slide slide = slideOnTheWay(to, sentence, {});
-    slide.title = sentence;
+    Slide slide = slideOnTheWay(to);
+    if (to.cue) slide.cue = passage.cue;
+    slide.title = passage.cue.plainSentence();
     slide.at = passage.at;
     slide.state.animation = passage.animation;
     slide.state.instant = passage.instant;

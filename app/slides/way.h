@@ -2,7 +2,6 @@
 // What happens between two slides, for files that move. It is what Play shows on the stage.
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "session/playback/motion.h"
@@ -17,7 +16,8 @@ struct Passage {
     double seconds = 0;
     figures::Animation animation = {};
     figures::Instant instant = {};
-    std::optional<session::Cue> cue = {};  // on which it rests; a moving picture has no sentence
+    // What the stage shows. A moving picture has only the options of the note in force.
+    session::Cue cue = {};
 };
 
 // From one slide to the next, starting at the first slide's position. The way is empty if the next

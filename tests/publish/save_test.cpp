@@ -172,12 +172,8 @@ TEST_F(Save, TheWayBetweenTwoStopsHasItsStepsAndTakesTheirTime) {
         EXPECT_TRUE(way[i].at > way[i - 1].at || way[i - 1].until == way[i - 1].at.time);
         EXPECT_GE(way[i].at, way[i - 1].at);
     }
-    EXPECT_GE(seconds, 1.6);
-    EXPECT_LE(seconds, 10);
-    const auto held = std::find_if(way.begin(), way.end(), [](auto& one) { return one.isSpotlit; });
-    ASSERT_NE(held, way.end());
-    EXPECT_EQ(held->caption.what, "S1 becomes the leader of term 1.");
-    EXPECT_EQ(held->seconds, 2);
+    EXPECT_GE(seconds, session::shortestMotionSeconds);
+    EXPECT_LE(seconds, session::longestMotionSeconds + 0.1);
     EXPECT_TRUE(wayBetween(stops_[2], stops_[1], {}).empty()) << "no way leads back";
 }
 
@@ -192,7 +188,7 @@ TEST_F(Save, ALongSubtitleStaysUntilItIsReadUnlessAHoldIsGiven) {
     EXPECT_THAT(read(u"a.vtt"_s).toStdString(), HasSubstr("--> 00:00:01.000\nxxx"));
 }
 
-TEST_F(Save, CaptionsHaveTheHeadlinesAndEndWithTheVideo) {
+TEST_F(Save, CaptionsHaveTheSentencesAndEndWithTheVideo) {
     stops_[2].title = "a --> <b>\n\n& c";
     Order order = orderFor(u"a.gif"_s);
     order.size = drawing::Size{160, 90};
@@ -202,7 +198,7 @@ TEST_F(Save, CaptionsHaveTheHeadlinesAndEndWithTheVideo) {
     EXPECT_THAT(captions.toStdString(),
                 ::testing::ContainsRegex(
                     "^WEBVTT\n\n00:00:00.000 --> 00:00:02.[0-9]+\nThree servers wait"));
-    EXPECT_THAT(captions.toStdString(), HasSubstr("\nS1 becomes the leader of term 1.\n"));
+    EXPECT_THAT(captions.toStdString(), HasSubstr("\nS1 asks.\n"));
     EXPECT_THAT(captions.toStdString(), HasSubstr("\na --&gt; &lt;b&gt; &amp; c\n\nNOTE "));
 
     // Each GIF frame starts with a graphic control extension, which has its delay in 1/100 s.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_slides
+  cue_slides_test.cpp
   diagram_check_test.cpp
   every_stop_test.cpp
   hidden_flaw_test.cpp

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "lesson/reader.h"
+#include "lesson/run.h"
 #include "session/presentation/presentation_keys.h"
 #include "slides/number_input.h"
 
@@ -49,6 +50,8 @@ The end.
 class ClickerTest : public ::testing::Test {
 protected:
     void present(session::Presentation shown, bool animates = false) {
+        simulation.presenter.useFigures(topics);
+        simulation.playback.reducesMotion = [animates] { return !animates; };
         simulation.run.message.subscribe([this](const std::string& text) { message = text; });
         player = std::make_unique<session::PresentationController>(simulation, std::move(shown),
                                                                    [animates] { return animates; });
@@ -161,7 +164,8 @@ TEST_F(ClickerTest, AWhatIfHasTheStandardPanelsAndLeavesTheSlideUnchanged) {
     EXPECT_TRUE(simulation.flow.view().panels.empty());
     EXPECT_TRUE(simulation.flow.view().emphasis.empty());
     ASSERT_EQ(simulation.run.act("crash S2"), "");
-    EXPECT_THAT(player->headline().shown().text, HasSubstr("S2 crashes"));
+    ASSERT_NE(simulation.presenter.cue(), nullptr);
+    EXPECT_THAT(simulation.presenter.cue()->sentence, HasSubstr("S2"));
     command("return");
     EXPECT_TRUE(deck->page() == page);
     EXPECT_TRUE(deck->placement() == placement);
@@ -238,6 +242,55 @@ TEST_F(ClickerTest, AnUnchangedWhatIfDoesNotPlayTheOutcomeOfAPoll) {
     }
 }
 
+TEST_F(ClickerTest, NoCalloutSpeaksOnALessonsSlideOrWhileAPollIsOpen) {
+    presentText(pollLecture);
+    EXPECT_FALSE(simulation.presenter.speaks());
+    player->beginWhatIf();
+    deck->layOut({});
+    EXPECT_NE(simulation.presenter.cue(), nullptr);
+    player->goTo(1);
+    player->beginWhatIf();
+    deck->layOut({});
+    EXPECT_EQ(simulation.presenter.cue(), nullptr);
+    EXPECT_EQ(deck->page().title, "");
+}
+
+TEST_F(ClickerTest, AnActionOnASlideGetsAnAnswer) {
+    presentText(electionLecture("cluster"));
+    press("Right");
+    ASSERT_EQ(simulation.playback.mode(), session::Playback::Mode::resting);
+    const Step before = step();
+    for (int frame = 0; frame < 100; ++frame)
+        simulation.playback.tick(0.05);
+    EXPECT_EQ(step(), before) << "heartbeats do not run on a slide";
+    ASSERT_EQ(simulation.sandbox.act("crash S2"), "");
+    deck->layOut({});
+    EXPECT_EQ(player->mode(), PresentationMode::whatIf);
+    ASSERT_NE(simulation.presenter.cue(), nullptr);
+    EXPECT_NE(simulation.presenter.cue()->source, session::Cue::Source::step);
+}
+
+TEST_F(ClickerTest, AScriptsNoteIsACalloutThatWaitsForThePicture) {
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript(
+        {"topic raft\nnote One.\nnote Two.\ntimeout S1\nrun 40 ms\nnote \"Three.\" at S1\n", {}},
+        catalog, errors);
+    present({"Raft", lesson::stopsOf(run), {}}, true);
+    const auto sentence = [&] {
+        return simulation.presenter.cue() ? simulation.presenter.cue()->sentence : "";
+    };
+    EXPECT_EQ(sentence(), "One.");
+    press("Right");
+    EXPECT_EQ(sentence(), "Two.");
+    press("Right");
+    ASSERT_TRUE(player->view().isMoving);
+    EXPECT_TRUE(simulation.presenter.speaks()) << "its space stays";
+    EXPECT_EQ(sentence(), "");
+    press("Right");
+    EXPECT_EQ(sentence(), "Three.");
+    EXPECT_EQ(findMark(deck->page(), "slide-title/1"), nullptr);
+}
+
 TEST_F(ClickerTest, EnterAndBackspaceServeTheVotesOnlyWhileTheyAreTyped) {
     presentText(pollLecture);
     for (const int expected : {1, 2}) {
@@ -284,7 +337,7 @@ TEST_F(ClickerTest, GoingBackPassesEveryPageOfALongSlide) {
         EXPECT_EQ(deck->number(), number);
 }
 
-TEST_F(ClickerTest, EveryPairMovesALiveRunByTheSameMilestones) {
+TEST_F(ClickerTest, EveryPairMovesALiveRunByTheSameCues) {
     const std::vector<std::string> forward =
         session::presentationKey("forward", session::FrontEnd::desktop).keys;
     const std::vector<std::string> back =

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/playback/narration.h"
 #include "session/running.h"
 #include "slides/slide.h"
 
@@ -15,9 +14,9 @@ TEST_F(HiddenFlaw, ASlideDoesNotDescribeTheFlawedStep) {
     EXPECT_NE(slides::slideOf(run.sharedTimeline(), view).notes, "");
     view.hiddenFacts = {{"flaws", {}}};
     const slides::Slide slide = slides::slideOf(run.sharedTimeline(), view);
-    EXPECT_EQ(slide.title, session::hiddenEventText);
+    EXPECT_EQ(slide.title, run.timeline().topic().info().title);
     EXPECT_EQ(slide.notes, "");
-    EXPECT_EQ(slide.blocks.size(), 1U);
+    EXPECT_EQ(slide.cue->sentence, "");
 }
 
 }  // namespace

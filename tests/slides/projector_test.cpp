@@ -27,10 +27,9 @@ struct Projector {
         deck->layOut({.screen = screen});
     }
     void presentRun(const std::string& topic, std::size_t scenario = 0) {
+        simulation.presenter.useFigures(topics);
         simulation.sandbox.openTopic(*catalog.find(topic));
         simulation.sandbox.openScenario(scenario);
-        simulation.playback.setTopicSpeed(topics.find(topic)->pace);
-        simulation.playback.setStepTimer(topics.find(topic)->timeStep);
         present({});
     }
     void tick() {
@@ -39,14 +38,14 @@ struct Projector {
     }
     void run(const std::string& command) {
         EXPECT_TRUE(deck->runCommand(command));
-        for (int frame = 0; frame < 30; ++frame)
+        for (int frame = 0; frame < 80; ++frame)
             tick();
         deck->layOut({.screen = screen});
     }
     drawing::Figure diagram() {
-        figures::View view{deck->placement().diagramSize(), false};
-        view.state.spotlight = simulation.playback.spotlight({});
-        return *simulation.diagram.build(*deck->liveFigures(), view);
+        simulation.presenter.liveFigures = deck->liveFigures();
+        return *simulation.presenter.frame(
+            {.pixels = deck->placement().diagramSize(), .isSlide = true});
     }
     figures::PanelLayout layout() const {
         const figures::Diagram all =
@@ -56,7 +55,9 @@ struct Projector {
             if (panel.kind == figures::PanelKind::essential) shown.push_back(&panel);
         return layOutPanels(shown, deck->placement().diagramSize(), 0);
     }
-    std::string headline() const { return player->headline().shown().text; }
+    std::string sentence() const {
+        return simulation.presenter.cue() ? simulation.presenter.cue()->plainSentence() : "";
+    }
 
     drawing::Size screen{1280, 720};
     Catalog catalog = allTopics();
@@ -94,72 +95,56 @@ TEST(LiveRun, ThePageHasTheShapeOfTheScreen) {
         const drawing::Size page = projector.deck->page().size;
         EXPECT_NEAR(page.width / page.height, screen.width / screen.height, 0.002);
         EXPECT_EQ(projector.deck->placement().diagram,
-                  (drawing::Rect{0, 0, page.width, page.height - 100}));
+                  (drawing::Rect{0, 0, page.width, page.height}));
     }
 }
 
-TEST(LiveRun, EveryHeadlineStaysForTwoSeconds) {
+TEST(LiveRun, EverySentenceStaysUntilItCanBeRead) {
     for (const char* topic : {"raft", "paxos", "balance", "breaker", "ring"}) {
         Projector projector;
         projector.presentRun(topic);
         projector.simulation.playback.play();
-        std::string shown = projector.headline();
-        double age = 2;
-        int changes = 0;
+        std::string shown;
+        double age = 0;
+        int sentences = 0;
         for (int frame = 0; frame < 1200 && projector.simulation.playback.isPlaying(); ++frame) {
             projector.tick();
             age += frameSeconds;
-            if (std::exchange(shown, projector.headline()) == projector.headline()) continue;
-            EXPECT_GE(std::exchange(age, 0), 2 - frameSeconds) << topic << ": before " << shown;
-            EXPECT_LT(projector.player->headline().opacity(), 1);
-            ++changes;
+            const std::string left = std::exchange(shown, projector.sentence());
+            if (left == shown) continue;
+            const double seconds = std::exchange(age, 0);
+            // Play leaves the opening sentence at once, because it has been on screen.
+            if (left.empty() || sentences++ == 0) continue;
+            EXPECT_GE(seconds, session::Cue{.sentence = left}.readingSeconds() - 2 * frameSeconds)
+                << topic << ": " << left;
         }
-        EXPECT_GT(changes, 0) << topic;
+        EXPECT_GT(sentences, 1) << topic;
     }
 }
 
-TEST(LiveRun, AMilestoneIsHeldLongerAndDimmedLessThanInTheSandbox) {
+TEST(LiveRun, HasTheStagesCalloutAndStrongLines) {
     Projector projector;
     projector.presentRun("raft");
     projector.run("next");
-    projector.run("next");
-    EXPECT_EQ(projector.simulation.playback.currentBeat().hold, 3);
-    std::set<double> shares;
-    for (const drawing::Mark& mark : projector.diagram().marks) {
-        for (const drawing::Part& part : mark.parts) {
-            shares.insert(part.style.fill.mix);
-            EXPECT_TRUE(!part.style.stroke || part.style.width >= drawing::projectedLineWidth);
-        }
+    const drawing::Figure figure = projector.diagram();
+    EXPECT_NE(findMark(figure, figures::cueCardId), nullptr);
+    EXPECT_EQ(projector.deck->page().title, projector.sentence());
+    for (const drawing::Mark& mark : figure.marks) {
+        for (const drawing::Part& part : mark.parts)
+            EXPECT_TRUE(!part.style.stroke || part.style.width >= drawing::projectedLineWidth)
+                << mark.id.key();
     }
-    EXPECT_TRUE(shares.contains(0.45));
-    EXPECT_FALSE(shares.contains(0.35));
-    projector.deck.reset();
-    projector.player.reset();
-    EXPECT_EQ(projector.simulation.playback.currentBeat().hold, 2);
 }
 
-TEST(LiveRun, HeartbeatsGetNoTextButAnActionDoesAtOnce) {
+TEST(LiveRun, AnActionTakesOneClickAndGetsAnAnswer) {
     Projector projector;
     projector.presentRun("raft");
-    projector.run("next");
-    projector.run("next");
-    projector.run("next");
-    const std::string elected = "S3 keeps its leadership by sending heartbeats.";
-    projector.run("play");
-    for (int frame = 0; frame < 200; ++frame)
-        projector.tick();
-    EXPECT_EQ(projector.headline(), elected);
-    projector.run("play");
-    EXPECT_EQ(projector.headline(), elected) << "nor after a pause";
-    projector.run("play");
+    const std::string opening = projector.sentence();
     const auto areas = projector.layout().areas;
     projector.run(session::presentationActions(projector.simulation).front().command);
-    EXPECT_EQ(projector.simulation.diagram.form(), nullptr) << "a command takes one click";
-    EXPECT_NE(projector.headline(), elected);
-    projector.run("action/crash");
-    projector.simulation.diagram.pressButton(0);
-    EXPECT_THAT(projector.headline(), HasSubstr("S3 crashes"));
-    EXPECT_TRUE(projector.simulation.playback.isPlaying());
+    EXPECT_EQ(projector.simulation.diagram.form(), nullptr);
+    EXPECT_NE(projector.sentence(), "");
+    EXPECT_NE(projector.sentence(), opening);
     EXPECT_EQ(projector.layout().areas, areas);
 }
 

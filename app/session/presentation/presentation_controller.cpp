@@ -56,6 +56,9 @@ PresentationController::PresentationController(Simulation& simulation, Presentat
     playback_.changed.subscribe(lifetime_, [this] {
         if (!view_.isMoving && isLive()) viewChanged.notify();
     });
+    playback_.holdsStill = [this] {
+        return stop() && (!view_.isExploring || givesAwayPoll(~Step()));
+    };
     flow_.presentDuring(lifetime_);
     setUp_.changed.subscribe(lifetime_, [this] {
         if (setUp_.isOpen()) view_.isMoving = false;
@@ -261,6 +264,8 @@ void PresentationController::arrive() {
     flow_.setView(stop()->view);
     view_.isExploring = false;
     endWhatIf();
+    // Unlike a paused run, a resting one answers the presenter's next action.
+    playback_.jumpTo(cueOfPosition());
     viewChanged.notify();
 }
 
@@ -296,6 +301,7 @@ void PresentationController::findNote() {
 
 // The stops no longer apply once the presenter has opened an unrelated run.
 void PresentationController::noticeRun() {
+    trail_.clear();
     if (std::exchange(isRestarting_, false)) {
         view_.isMoving = false;
         return;

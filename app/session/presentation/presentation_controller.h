@@ -35,6 +35,7 @@ public:
                            std::function<bool()> animates);
     PresentationController(const PresentationController&) = delete;
     PresentationController& operator=(const PresentationController&) = delete;
+    ~PresentationController() { playback_.holdsStill = {}; }
 
     const PresentationView& view() const { return view_; }
     const Presentation& presentation() const { return presentation_; }
@@ -66,7 +67,7 @@ public:
     // it goes to the next cue. A "what if" ends if there is none, or if reaching it would
     // give away a poll.
     void forward();
-    // Goes to the previous stop. In a "what if", it goes back by cue and then returns to
+    // Goes to the previous stop. In a "what if", it takes back one forward() and then returns to
     // the stop, so that a clicker can leave however far the simulation has played.
     void back();
     void goTo(int number);
@@ -113,6 +114,7 @@ private:
     void arrive();
     void endWhatIf();
     lesson::View whatIfView() const;
+    Cue cueOfPosition() const;
     void advanceRun();
     void rewindRun();
     bool givesAwayPoll(Step destination) const;
@@ -128,6 +130,7 @@ private:
     Presentation presentation_;
     std::function<bool()> animates_;
     PresentationView view_;
+    std::vector<Cue> trail_;  // where forward() has been pressed in a "what if"
     double idleSeconds_ = 0;  // spent on the time after the stop's last step
     std::optional<std::chrono::steady_clock::time_point> started_;
     std::map<std::string, Votes> votesByQuestion_;

@@ -23,9 +23,9 @@ PresentationKey sharedCommand(const char* id, unsigned flags = 0,
 KeyCommands clickerKeys(PresentationMode mode) {
     const bool isSlide = mode == PresentationMode::slide;
     const char* backLabel =
-        mode == PresentationMode::whatIf ? "Back, then return to the slide" : "Previous milestone";
+        mode == PresentationMode::whatIf ? "Back, then return to the slide" : "Back";
     return {{"forward",
-             isSlide ? "Next slide" : "Next milestone",
+             isSlide ? "Next slide" : "Next",
              {"Right", "Down", "Space", "Return", "PgDown"}},
             {"back",
              isSlide ? "Previous slide" : backLabel,
@@ -168,12 +168,12 @@ PresentationKeyGroup numberKeys() {
 }
 
 std::string whatIfHint() {
-    return "→ plays to the next milestone. ← goes back, and then returns to the slide.";
+    return "→ plays to the next sentence. ← goes back, and then returns to the slide.";
 }
 
 std::string openingHint(const Presentation& shown, FrontEnd frontEnd) {
     if (shown.stops.empty())
-        return "→ and ←: next and previous milestone. R: play or pause. C: actions. ?: all keys.";
+        return "→ and ←: next and back. R: play or pause. C: actions. ?: all keys.";
     if (shown.isResumed)
         return "Resumed where you left off. Press Ctrl+Home to start over and clear the votes.";
     if (shown.more) {

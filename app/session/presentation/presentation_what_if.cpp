@@ -36,7 +36,10 @@ lesson::View PresentationController::whatIfView() const {
     return view;
 }
 
-void PresentationController::endWhatIf() { view_.isWhatIf = false; }
+void PresentationController::endWhatIf() {
+    view_.isWhatIf = false;
+    trail_.clear();
+}
 
 void PresentationController::returnToSlide() {
     if (view_.isWhatIf || view_.isExploring) goTo(view_.number);
@@ -55,10 +58,17 @@ bool PresentationController::givesAwayPoll(Step destination) const {
     return false;
 }
 
+// Playback finds its words.
+Cue PresentationController::cueOfPosition() const {
+    return {Cue::Source::step, run_.timeline().branch(), run_.timeline().step(), run_.shownTime()};
+}
+
 void PresentationController::advanceRun() {
     if (setUp_.isOpen()) return rewindRun();
+    // A second press only skips to the end of the motion.
+    if (!view_.isWhatIf || (playback_.isPlaying() && !playback_.cue())) return playback_.next();
     // The audience's predictions hold the run back by themselves.
-    if (view_.isWhatIf && !run_.hasAsker() && playback_.cue()) {
+    if (!run_.hasAsker()) {
         const std::optional<Cue> next = playback_.nextCue();
         if (!next || givesAwayPoll(next->step)) {
             returnToSlide();
@@ -68,16 +78,21 @@ void PresentationController::advanceRun() {
                                    "a poll. In a “what if”, Shift+→ steps through them anyway.");
         }
     }
+    if (!playback_.isPlaying())
+        trail_.push_back(playback_.cue() ? *playback_.cue() : cueOfPosition());
     playback_.next();
 }
 
 void PresentationController::rewindRun() {
     if (setUp_.isOpen()) return view_.isWhatIf ? returnToSlide() : setUp_.cancel();
-    const std::optional<Cue> earlier = playback_.previousCue();
-    const bool isPastSlide = !view_.isWhatIf || stop()->run != run_.sharedTimeline() ||
-                             (earlier && earlier->step > stop()->at.step);
-    if (earlier && isPastSlide) return playback_.jumpTo(*earlier);
-    if (view_.isWhatIf) returnToSlide();
+    if (!view_.isWhatIf) return playback_.back();
+    std::erase_if(trail_, [this](const Cue& left) {
+        return left.branch != run_.timeline().branch() || left.step > run_.timeline().step();
+    });
+    if (trail_.empty()) return returnToSlide();
+    const Cue earlier = std::move(trail_.back());
+    trail_.pop_back();
+    playback_.jumpTo(earlier);
 }
 
 }  // namespace lockstep::session

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A run without a lesson is exported with the stage's picture.
+#include <gmock/gmock.h>
+
+#include "drawing/bounds.h"
+#include "drawing/legibility.h"
+#include "drawing/slide_page.h"
+#include "figures/cue_card.h"
+#include "lesson/run.h"
+#include "lesson/sandbox.h"
+#include "session/playback/cue_table.h"
+#include "slides/renderer.h"
+#include "slides/way.h"
+
+namespace lockstep::slides {
+namespace {
+
+using ::testing::IsEmpty;
+
+class CueSlides : public ::testing::Test {
+protected:
+    std::shared_ptr<Timeline> play(const std::string& script) {
+        std::vector<Fault> errors;
+        auto run = lesson::playScript({script, {}}, topics, errors);
+        EXPECT_TRUE(errors.empty()) << errors.front().message;
+        return run;
+    }
+    std::vector<Slide> arranged(const std::vector<Slide>& slides) {
+        renderer.prepare(slides);
+        return renderer.arrange(slides, "Footer");
+    }
+    std::vector<Slide> milestonesOf(const std::shared_ptr<Timeline>& run) {
+        const lesson::RunPosition end = lesson::positionOf(*run);
+        return arranged(slidesOf(run, stepsOf(*run, Each::milestone, {}, end), end));
+    }
+    std::vector<Slide> firstScenario() {
+        return arranged(slidesOf(
+            lesson::stopsOf(play(lesson::builtInSandbox("raft").scenarios.at(0).script.text))));
+    }
+
+    Catalog topics = allTopics();
+    figures::FigureCatalog catalog = figures::allFigures();
+    Renderer renderer{catalog, {.size = drawing::slideSize, .isSlide = true}};
+};
+
+TEST_F(CueSlides, ANoteIsACalloutAtItsSubjectAndItsReasonIsForTheSpeaker) {
+    const std::vector<Slide> slides = firstScenario();
+    ASSERT_GE(slides.size(), 8U);
+    for (const Slide& slide : slides) {
+        SCOPED_TRACE(slide.title);
+        const drawing::Figure page = renderer.draw(slide).at(0);
+        const drawing::Mark* subject = figures::findItem(page, slide.cue->subjects.at(0));
+        ASSERT_NE(findMark(page, figures::cueCardId), nullptr);
+        ASSERT_NE(subject, nullptr);
+        const drawing::Rect near = grown(boundsOf(*subject), 8);
+        EXPECT_TRUE(overlap(boundsOf(*findMark(page, "cue/box")), near));
+        EXPECT_EQ(findMark(page, "slide-title/1"), nullptr) << "one voice";
+        EXPECT_EQ(slide.title.find('*'), std::string::npos);
+        EXPECT_EQ(slide.notes, slide.cue->options.reason);
+        EXPECT_THAT(legibilityProblems(page, minLabelPoints / drawing::pointsPerPixel), IsEmpty());
+    }
+}
+
+TEST_F(CueSlides, BetweenTwoNotesNothingIsSaidAndNoNodeMoves) {
+    const std::vector<Slide> slides = firstScenario();
+    const drawing::Point place = findMark(renderer.draw(slides[0]).at(0), "server/S2")->place;
+    for (std::size_t next = 1; next < slides.size(); ++next) {
+        const std::vector<Passage> way = wayBetween(slides[next - 1], slides[next], {}, 5);
+        ASSERT_FALSE(way.empty());
+        double seconds = 0;
+        for (const Passage& passage : way) {
+            const drawing::Figure page = renderer.draw(slideOf(passage, slides[next])).at(0);
+            EXPECT_EQ(findMark(page, figures::cueCardId), nullptr);
+            EXPECT_EQ(findMark(page, "server/S2")->place, place) << slides[next].title;
+            EXPECT_EQ(passage.cue.options.hidden, slides[next - 1].cue->options.hidden);
+            seconds += passage.seconds;
+        }
+        EXPECT_LE(seconds, session::longestMotionSeconds + 0.1);
+    }
+}
+
+TEST_F(CueSlides, AVideoOfMilestonesRestsOnEveryCueOfPlay) {
+    const auto run = play("topic raft\nseed 23\nrun 300 ms\ncrash S3\nrun 600 ms\n");
+    const std::vector<session::Cue> cues =
+        session::compileCues(*run, lesson::builtInSandbox("raft"), {}, 0, run->step());
+    const std::vector<Slide> slides = milestonesOf(run);
+    std::vector<std::string> told;
+    for (std::size_t next = 1; next < slides.size(); ++next) {
+        for (const Passage& passage : wayBetween(slides[next - 1], slides[next], {}, 5)) {
+            if (passage.cue.sentence.empty()) continue;
+            EXPECT_EQ(passage.until, passage.at.time);
+            EXPECT_EQ(passage.seconds, passage.cue.readingSeconds());
+            const Slide rest = slideOf(passage, slides[next]);
+            EXPECT_NE(findMark(renderer.draw(rest).at(0), figures::cueCardId), nullptr);
+            told.push_back(rest.title);
+        }
+        told.push_back(slides[next].title);
+    }
+    ASSERT_GT(cues.size(), 4U);
+    for (const session::Cue& cue : cues)
+        EXPECT_THAT(told, ::testing::Contains(cue.plainSentence()));
+    EXPECT_EQ(std::ranges::adjacent_find(told), told.end());
+}
+
+TEST_F(CueSlides, ANoteCanStartOverBesideAnotherBranch) {
+    const std::vector<Slide> slides = arranged(slidesOf(
+        lesson::stopsOf(play("topic raft\ncrash S1\nnote One.\ngo 0\nbranch other\ncrash S2\n"
+                             "note \"Two.\" over beside main at S2\n"))));
+    EXPECT_THAT(wayBetween(slides[0], slides[1], {}), IsEmpty());
+    EXPECT_EQ(findMark(renderer.draw(slides[0]).at(0), "lane-title/main"), nullptr);
+    EXPECT_NE(findMark(renderer.draw(slides[1]).at(0), "lane-title/main"), nullptr);
+}
+
+TEST_F(CueSlides, AStillHasACalloutUnlessOnlyTheDiagramIsWanted) {
+    const Slide slide = slideOf(play("topic raft\ncrash S1\n"));
+    for (const bool hasText : {true, false}) {
+        const drawing::Figure still = Renderer(catalog, {.text = hasText}).draw(slide).at(0);
+        EXPECT_EQ(findMark(still, figures::cueCardId) != nullptr, hasText);
+        EXPECT_EQ(findMark(still, "caption"), nullptr);
+        EXPECT_THAT(still.title, ::testing::HasSubstr("S1 crashes"));
+    }
+}
+
+}  // namespace
+}  // namespace lockstep::slides
