@@ -151,7 +151,11 @@ bool Playback::takesOfferedAction(const Action& action) {
     const Cue* shown = cue_ ? &*cue_ : nullptr;
     if (!shown || shown->options.offer.empty()) return false;
     const std::span<const Step> actions = timeline().manualStepsOn(timeline().branch());
-    const auto offered = std::ranges::upper_bound(actions, timeline().step());
+    // A script may let messages arrive first, with `settle`.
+    const auto offered = std::find_if(
+        std::ranges::upper_bound(actions, timeline().step()), actions.end(), [&](Step step) {
+            return action.verb == Verb::deliver || timeline().actionAt(step).verb != Verb::deliver;
+        });
     if (offered == actions.end() || timeline().actionAt(*offered) != action) return false;
     next();
     return true;
