@@ -62,8 +62,7 @@ LiveDeck::LiveDeck(session::PresentationController& player, session::Simulation&
 LiveDeck::~LiveDeck() {
     simulation_.diagram.takesBackgroundClick = {};
     player_.cutsTo = {};
-    simulation_.presenter.isOnSlide = false;
-    simulation_.presenter.slideCue.reset();
+    simulation_.presenter.leaveSlide();
 }
 
 void LiveDeck::addTitleSlide(const std::string& subtitle) {
@@ -186,16 +185,16 @@ void LiveDeck::layOut(const Options& options) {
         beforeWhatIf_ = PagePosition{page_, showsTitle_};
     if (player_.mode() != session::PresentationMode::slide) showsTitle_ = false;
     const drawing::Size size = pageFor(options.screen);
-    simulation_.presenter.isOnSlide = !isLive();
+    if (isLive()) simulation_.presenter.leaveSlide();
     // On a wider screen, longer lines of text would only be harder to read.
     isLive() ? layOutLiveRun(size) : layOutSlide({drawing::slideSize.width, size.height});
-    simulation_.presenter.slideCue = slide_.cue;
     chart_ = options.chart && *options.chart < charts().size() ? drawChart(charts()[*options.chart])
                                                                : drawing::Figure();
     for (drawing::Figure& page : pages_)
         addDiagram(page, chart_, placement_.diagram);
     page_ = std::min(page_, pages_.size() - 1);
     visiblePage_ = revealedPage(pages_[page_], revealed_);
+    if (!isLive()) simulation_.presenter.showSlide(slide_.cue);
 }
 
 std::vector<figures::ChartSpec> LiveDeck::charts() const {

@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "exercises/runs.h"
+#include "figures/controls.h"
 #include "lesson/stopwatch.h"
 #include "script/lines.h"
 #include "script/player.h"
@@ -152,6 +153,8 @@ private:
             view.panels.push_back(panel.name);
         view.minScale = 1;
         view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
+        figures::Controls controls;  // some items exist only where they can be touched
+        view.state.controls = &controls;
         view.state.instant.time = run_.time();
         session::fitDiagram(view, run_, session::cueOfNote(notes_, notes_.size() - 1).options);
         const drawing::Figure figure = buildFigure(*topic_, run_.moment(), view);

@@ -87,6 +87,16 @@ void setCue(Slide& slide, session::Cue cue) {
     slide.cue = std::move(cue);
 }
 
+Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue) {
+    if (session::mustStaySilent(view)) cue = {.time = cue.time};
+    Slide slide;
+    slide.run = run;
+    slide.at = lesson::positionOf(*run);
+    slide.view = view;
+    setCue(slide, std::move(cue));
+    return slide;
+}
+
 session::Cue cueOfPicture(const Timeline& run, session::CueTable& cues, bool isStepping) {
     session::Cue cue = cues.here(run.time(), isStepping);
     if (!lesson::fitsCallout(cue.sentence)) cue = session::cueOfStep(run, cues.content());
@@ -133,22 +143,20 @@ figures::Instant instantOf(const session::Cue& cue) {
     return {cue.isBeforeSending, true, cue.time, cue.isFirstOfTwo ? cue.event->kind : nullptr};
 }
 
-Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue) {
-    if (session::mustStaySilent(view)) cue = {.time = cue.time};
-    Slide slide;
-    slide.run = run;
-    slide.at = lesson::positionOf(*run);
-    slide.view = view;
-    setCue(slide, std::move(cue));
-    return slide;
-}
-
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,
               std::shared_ptr<session::CueTable> cues) {
     session::CueTable own(*run);
     Slide slide = slideOfCue(run, view, cueOfPicture(*run, cues ? *cues : own, !cues));
     slide.cues = std::move(cues);
     return slide;
+}
+
+Slide slideOnScreen(const session::Simulation& simulation) {
+    if (simulation.setUp.isOpen()) return slideOf(simulation.setUp.draft());
+    const session::Cue* shown = simulation.presenter.cue();
+    const std::shared_ptr<Timeline>& run = simulation.run.sharedTimeline();
+    const lesson::View view = simulation.flow.view();
+    return shown ? slideOfCue(run, view, *shown) : slideOf(run, view);
 }
 
 std::vector<Slide> slidesOf(const std::vector<Stop>& stops) {

@@ -13,6 +13,7 @@
 
 namespace lockstep::session {
 class CueTable;
+struct Simulation;
 struct Votes;
 }  // namespace lockstep::session
 
@@ -69,8 +70,8 @@ Slide slideOf(const lesson::Stop& stop);
 // The run's current step. With `cues`, it tells the situation instead of a routine step.
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view = {},
               std::shared_ptr<session::CueTable> cues = {});
-// The same with a given cue. Without a sentence, the slide has no callout.
-Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue);
+// What the simulation's diagram shows now, with its callout.
+Slide slideOnScreen(const session::Simulation& simulation);
 std::vector<Slide> slidesOf(const std::vector<lesson::Stop>& stops);
 // The picture on the way to `next`, without the words that it leads to.
 Slide slideOnTheWay(const Slide& next);

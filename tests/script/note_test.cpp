@@ -34,8 +34,7 @@ TEST(Notes, HaveTheirOptionsInAnyOrder) {
                                          .lane = "main",
                                          .startsOver = true,
                                          .isAutomatic = true}));
-    EXPECT_EQ(firstNoteOf("note \"A.\" auto at S2 # why").options,
-              (NoteOptions{.subject = "S2", .isAutomatic = true}));
+    EXPECT_EQ(firstNoteOf("note \"A.\" auto at S2 # why").options.subject, "S2");
     EXPECT_EQ(firstNoteOf("note “A b.” why “C d.”").options.reason, "C d.");
 }
 

@@ -95,21 +95,33 @@ Presenter::Context Presenter::context() const {
 bool Presenter::speaks() const {
     const LessonFlow& flow = simulation_.flow;
     if (context() == setUp || editorView) return false;
-    if (isOnSlide) return slideCue.has_value();
+    if (isOnSlide_) return slideCue_.has_value();
     if (!flow.showsPage()) return true;
     if (mustStaySilent(flow.view())) return false;
-    return context() == sandbox || flow.hasLeft() || liveFigures;
+    return context() == sandbox || flow.hasLeft() || flow.isPresenting();
 }
 
 const Cue* Presenter::cue() const {
     if (!speaks()) return nullptr;
-    if (isOnSlide) return slideCue->sentence.empty() ? nullptr : &*slideCue;
+    if (isOnSlide_) return slideCue_->sentence.empty() ? nullptr : &*slideCue_;
     return simulation_.playback.cue();
+}
+
+void Presenter::showSlide(std::optional<Cue> cue) {
+    const bool isSame =
+        std::exchange(isOnSlide_, true) && cue.has_value() == slideCue_.has_value() &&
+        (!cue || (cue->sentence == slideCue_->sentence && cue->options == slideCue_->options));
+    slideCue_ = std::move(cue);
+    if (!isSame) changed.notify();
+}
+
+void Presenter::leaveSlide() {
+    if (std::exchange(isOnSlide_, false)) changed.notify();
 }
 
 // Requires speaks().
 NoteOptions Presenter::shownNote() const {
-    if (isOnSlide) return slideCue->options;
+    if (isOnSlide_) return slideCue_->options;
     if (const Cue* shown = cue(); shown && shown->source == Cue::Source::note)
         return shown->options;
     const Run& run = simulation_.run;

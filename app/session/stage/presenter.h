@@ -51,6 +51,9 @@ public:
     // "Why?" adds the reason and the rule to the callout, until the next cue.
     bool isWhyOpen() const;
     void toggleWhy();
+    // A presentation's slide has either its own text or a cue, whose sentence is empty on the way.
+    void showSlide(std::optional<Cue> cue);
+    void leaveSlide();
     // Its answer, for a screen reader. Empty unless it is open.
     std::string reason() const;
 
@@ -73,9 +76,6 @@ public:
     std::optional<lesson::View> editorView;
     // The fixed layout of a live run on a slide, or null.
     std::shared_ptr<const figures::TopicFigures> liveFigures;
-    // A presentation's slide has either its own text or a cue, whose sentence is empty on the way.
-    bool isOnSlide = false;
-    std::optional<Cue> slideCue;
     bool collectsClaims = false;  // for the frame audit
     // False where the callout has no links, as on a projector.
     bool hasLinks = true;
@@ -106,6 +106,8 @@ private:
     std::string preferredPanel_;
     drawing::Size frameSize_;
     std::unique_ptr<SecondLane> lane_;
+    bool isOnSlide_ = false;
+    std::optional<Cue> slideCue_;
 
     // A cue is known by its position and its sentence.
     using CueKey = std::tuple<int, Step, std::string>;

@@ -29,11 +29,8 @@ std::optional<publish::ScreenView> screenViewOf(const Extension& engine) {
     const Moment moment = stage.shownTimeline().moment();
     const auto fixed = withPanels(topic, panelsShown(diagramFor(topic, moment, view), view));
     view.panels.clear();
-    return publish::screenViewOf(
-        fixed, view,
-        isSetUp ? slides::slideOf(stage.setUp.draft())
-                : slides::slideOf(stage.run.sharedTimeline(), stage.flow.view()),
-        stage.run.shownTime(), isSetUp);
+    return publish::screenViewOf(fixed, view, slides::slideOnScreen(stage), stage.run.shownTime(),
+                                 isSetUp);
 }
 
 msg::ExportFormat chosenFormat(const publish::ExportChoices& choices) {
