@@ -12,7 +12,8 @@ add_library(lockstep_figures_catalog STATIC action_sentence.cpp aliases.cpp capt
   kit/sequence_arrows.cpp kit/sequence_cut.cpp kit/sequence_lanes.cpp kit/sequence_notes.cpp kit/sequence_votes.cpp
   kit/sequence_header.cpp kit/sequence_labels.cpp kit/sequence_panel.cpp kit/sequence_story.cpp)
 target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_layout.cpp
-  kit/graph_traffic.cpp kit/node_graph.cpp kit/sequence_answers.cpp)
+  kit/graph_traffic.cpp kit/node_graph.cpp kit/partition_line.cpp
+  kit/step_traffic.cpp kit/sequence_answers.cpp)
 target_sources(lockstep_figures_catalog PRIVATE kit/card_graph.cpp kit/card_layout.cpp
   kit/channel_traffic.cpp kit/frozen_panel.cpp kit/node_card.cpp kit/state_value.cpp
   kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/tally_dots.cpp
@@ -49,7 +50,8 @@ add_library(lockstep_figures_tables STATIC kit/axis.cpp kit/card.cpp kit/count.c
   kit/table_edits.cpp kit/table_metrics.cpp kit/value_table.cpp kit/quorum_rows.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/chart_panel.cpp kit/state_machine.cpp kit/still_panel.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/server_graph.cpp
-  kit/server_graph_editor.cpp kit/server_graph_captions.cpp kit/server_graph_still.cpp kit/tier_graph.cpp
+  kit/server_graph_editor.cpp kit/server_graph_captions.cpp kit/server_graph_chips.cpp
+  kit/server_graph_still.cpp kit/tier_graph.cpp
   kit/tier_graph_editor.cpp kit/tier_graph_layout.cpp kit/tier_graph_nodes.cpp kit/tier_graph_still.cpp
   kit/tier_graph_traffic.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/token_flow.cpp kit/token_look.cpp

@@ -23,6 +23,9 @@ struct Needs {
     bool addButton = false;
     // The panels that are mostly text. Otherwise, a headline does their job.
     bool textPanels = true;
+    // A number on every request, because prepared text may name it. Otherwise, only the request
+    // that the user follows has one.
+    bool requestNumbers = true;
 };
 
 enum class ShownIn : std::uint8_t {
@@ -37,8 +40,10 @@ enum class ShownIn : std::uint8_t {
 constexpr Needs needsOf(ShownIn setting) {
     switch (setting) {
         case ShownIn::page: break;
-        case ShownIn::sandbox: return {.spareRoom = true, .addButton = true};
-        case ShownIn::projector: return {.spareRoom = true, .textPanels = false};
+        case ShownIn::sandbox:
+            return {.spareRoom = true, .addButton = true, .requestNumbers = false};
+        case ShownIn::projector:
+            return {.spareRoom = true, .textPanels = false, .requestNumbers = false};
         case ShownIn::comparison: return {.miniature = true};
         case ShownIn::frame: return {.still = true};
         case ShownIn::worksheet: return {.still = true, .blanks = true};

@@ -65,6 +65,8 @@ struct Panel {
     // Space that the first panel would like below those on its right, in order of preference. If it
     // gets any, the figure has an invisible box there, whose mark has the id `annexId`.
     std::vector<drawing::Size> annex = {};
+    // Replaces `draw` if the figure has no other panel, to add a summary of what those would show.
+    DrawPanel drawAlone = {};
 };
 
 inline constexpr const char* annexId = "annex";

@@ -96,7 +96,7 @@ NodeGraph plainGraph(const AnyWorld& world, const Rect& area) {
     readNetwork(graph, world);
     layOut(graph);
     // A topic that has never sent a message may not have a network at all.
-    if (world.messagesSent() == 0 && graph.groups.empty())
+    if (world.messagesSent() == 0)
         graph.linkKind = [](std::size_t, std::size_t) { return LinkKind::none; };
     return graph;
 }
@@ -145,8 +145,8 @@ Panel factsPanel(const Facts& facts) {
 Panel clusterPanel(Moment moment) {
     if (!moment.before) moment.before = moment.after;
     const auto draw = [moment](Figure& figure, const Rect& area) {
-        const NodeGraph graph = plainGraph(*moment.after, area);
-        drawGraph(figure, graph, trafficOf(moment), [&] {
+        NodeGraph graph = plainGraph(*moment.after, area);
+        drawGraph(figure, graph, liveTrafficOf(moment), [&] {
             for (const NodeGraph::Node& node : graph.nodes)
                 addServer(figure, moment, node);
         });

@@ -234,7 +234,9 @@ private:
         }
         for (std::size_t i = 0; i < panels_.size(); ++i) {
             const auto earlier = std::ssize(figure.marks);
-            panels_[i]->draw(figure, layout.areas[i]);
+            const Panel& panel = *panels_[i];
+            (panels_.size() == 1 && panel.drawAlone ? panel.drawAlone : panel.draw)(
+                figure, layout.areas[i]);
             if (panels_[i] != only_) continue;
             figure.marks.erase(figure.marks.begin(), figure.marks.begin() + earlier);
             return;

@@ -132,9 +132,16 @@ private:
     }
 
     std::string describeSide(const Mark& mark) const {
+        if (mark.description.empty()) return {};
         std::vector<std::string> inside;
         for (const Node& node : nodes_) {
-            if (distanceTo(mark, node.center) <= 0) inside.push_back(node.name);
+            // A live diagram has a mark for each node of a side, and a frame has one box.
+            const auto holdsNode = [&](const Mark& other) {
+                return other.id.kind() == "side" && other.id.name() == mark.id.name() &&
+                       contains(boundsOf(other), node.center);
+            };
+            if (std::any_of(figure_.marks.begin(), figure_.marks.end(), holdsNode))
+                inside.push_back(node.name);
         }
         if (inside.empty()) return {};
         return text::message("One side of a partition contains {nodes}",

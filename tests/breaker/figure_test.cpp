@@ -280,6 +280,13 @@ TEST(BreakerFigure, TheCallerGetsEachResultAndKnowsHowLongItWaited) {
     EXPECT_EQ(labelOf(figureOf(lab), "result"), "Call 2 rejected at once");
 }
 
+TEST(BreakerFigure, TheCallerShowsNoOlderResultWhileALaterCallFails) {
+    Lab lab("topic breaker\nsucceed\ncall\nrun 200 ms\nfail 2");
+    for (const Figure& frame : framesOf(lab))
+        EXPECT_EQ(findMark(frame, "result"), nullptr);
+    EXPECT_EQ(labelOf(figureOf(lab), "result"), "Call 2 error after 200 ms");
+}
+
 TEST(BreakerFigure, StuckCallsAreLoadAndSimultaneousCallsAllShow) {
     Lab lab("topic breaker\nthreads 2\narrivals 1\nservice 1000 s\nfail\nfail\nfail\ncall\ncall");
     const Figure figure = figureOf(lab);

@@ -147,7 +147,7 @@ TEST_F(CapFigure, AWaitingClientCountsItsRepliesButHidesTheQuorumFromAQuestion) 
             if (part.key == "count") return std::get<drawing::Text>(part.shape).words;
         return std::string();
     };
-    EXPECT_EQ(stateIn(drawn(lab)), "1 of 2 replies");
+    EXPECT_EQ(stateIn(drawn(lab)), "1 reply, needs 2");
     EXPECT_EQ(stateIn(drawnHiding(lab, drawing::everyFact)), "1 reply");
 }
 

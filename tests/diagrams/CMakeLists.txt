@@ -4,6 +4,7 @@ lockstep_test(test_diagrams
   motion_test.cpp
   node_graph_test.cpp
   random_states_test.cpp
+  stage_rules_test.cpp
   station_graph_test.cpp
   sandbox_walk.cpp
   animation_test.cpp

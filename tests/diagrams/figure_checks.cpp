@@ -33,18 +33,15 @@ std::map<std::string, int> partitionGroups(const AnyWorld& world) {
     return groups;
 }
 
-std::vector<const drawing::Mark*> boxesAround(const drawing::Figure& figure, drawing::Point point) {
-    std::vector<const drawing::Mark*> boxes;
+// The letter of the nearest side's mark that holds the point: a box, or a mark on the node itself.
+std::string_view sideAt(const drawing::Figure& figure, drawing::Point point) {
+    const drawing::Mark* nearest = nullptr;
     for (const drawing::Mark& mark : figure.marks) {
-        if (mark.id.kind() == "side" && contains(boundsOf(mark), point)) boxes.push_back(&mark);
+        if (mark.id.kind() != "side" || !contains(boundsOf(mark), point)) continue;
+        if (!nearest || distance(mark.place, point) < distance(nearest->place, point))
+            nearest = &mark;
     }
-    return boxes;
-}
-
-// Nodes on a ring cannot move into boxes, so each one has its side's letter.
-std::string sideLetter(const drawing::Figure& figure, const std::string& node) {
-    const drawing::Mark* mark = findMark(figure, drawing::ItemId("side-of", node).key());
-    return mark ? std::get<drawing::Text>(mark->parts.back().shape).words : "";
+    return nearest ? nearest->id.name() : "";
 }
 
 // In a sequence diagram, an arrow shows the way of a message.
@@ -61,15 +58,11 @@ Problems partitionProblems(const drawing::Figure& figure, const AnyWorld& world)
     std::erase_if(groups, [&](const auto& entry) { return !serverMark(figure, entry.first); });
     Problems problems;
     for (const auto& [name, group] : groups) {
-        const auto boxes = boxesAround(figure, serverMark(figure, name)->place);
+        const std::string_view side = sideAt(figure, serverMark(figure, name)->place);
         for (const auto& [other, otherGroup] : groups) {
-            const bool isTogether = boxes == boxesAround(figure, serverMark(figure, other)->place);
-            const std::string letter = sideLetter(figure, name);
-            if (!letter.empty()) {
-                if ((letter == sideLetter(figure, other)) == (group == otherGroup)) continue;
-            } else if (group == otherGroup ? isTogether : !isTogether && boxes.size() == 1) {
-                continue;
-            }
+            const bool isTogether = side == sideAt(figure, serverMark(figure, other)->place);
+            const bool isDivided = !isTogether && !side.empty() && findMark(figure, "partition/1");
+            if (group == otherGroup ? isTogether : isDivided) continue;
             problems.push_back(fmt::format("{} is on the wrong side of {}", name, other));
             break;
         }

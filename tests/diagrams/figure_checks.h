@@ -12,7 +12,7 @@ namespace lockstep::testing {
 
 using Problems = std::vector<std::string>;
 
-// Each node is inside one group's box, together with exactly the nodes of its partition group.
+// A partition has its line, and each node shares its side with exactly the nodes of its group.
 Problems partitionProblems(const drawing::Figure& figure, const AnyWorld& world);
 // A server that is down has a dashed outline or the ink of a crash.
 Problems crashProblems(const drawing::Figure& figure, const AnyWorld& world);

@@ -81,10 +81,10 @@ bool isMarked(const Event& event) {
     return !event.deciders.empty() && ids.contains(event.kind->id);
 }
 
-// Nodes move only for a partition, another cluster size or a setting.
+// Nodes move only for another cluster size or a setting.
 bool keepsLayout(const Timeline& timeline) {
     const Verb verb = timeline.actionAt(timeline.step()).verb;
-    return verb != Verb::partition && verb != Verb::healAll && verb != Verb::setDial &&
+    return verb != Verb::setDial &&
            timeline.before().serverCount() == timeline.world().serverCount();
 }
 
@@ -109,8 +109,8 @@ void expectNoQuorumSize(const Figure& figure) {
         for (const drawing::Part& part : mark.parts) {
             EXPECT_THAT(part.key, ::testing::Not(::testing::EndsWith("threshold")));
             const auto* text = std::get_if<drawing::Text>(&part.shape);
-            if (!text || mark.id.kind() == "side") continue;  // a side's size is given
-            EXPECT_THAT(text->words, ::testing::Not(::testing::ContainsRegex("[0-9] of [0-9]")));
+            if (!text) continue;
+            EXPECT_THAT(text->words, ::testing::Not(::testing::ContainsRegex("(of|needs) [0-9]")));
         }
     }
 }

@@ -6,6 +6,8 @@
 
 #include "diagrams/figure_checks.h"
 #include "drawing/bounds.h"
+#include "drawing/shapes.h"
+#include "figures/kit/partition_line.h"
 #include "figures/scripted_picture.h"
 
 namespace lockstep::testing {
@@ -14,7 +16,7 @@ namespace {
 using ::testing::IsEmpty;
 using ::testing::Not;
 
-TEST(NodeGraph, ClientsMoveToTheirSideOfAPartition) {
+TEST(NodeGraph, ClientsAreOnTheirSideOfAPartition) {
     const std::string script = "topic cap\npartition S1 S2 | S3 C1 C2";
     const ScriptedPicture picture(script);
     EXPECT_THAT(partitionProblems(picture.figure, Lab(script).timeline().world()), IsEmpty());
@@ -22,45 +24,55 @@ TEST(NodeGraph, ClientsMoveToTheirSideOfAPartition) {
     EXPECT_THAT(partitionProblems(picture.figure, other.timeline().world()), Not(IsEmpty()));
 }
 
-TEST(NodeGraph, NodesReturnToTheirPlacesAfterHealing) {
-    const ScriptedPicture start("topic raft");
-    const ScriptedPicture healed("topic raft\npartition S1 S3 | S2 S4 S5\ntimeout S1\nheal");
-    for (const char* id : {"server/S1", "server/S2", "server/S3"})
-        EXPECT_EQ(healed.mark(id).place, start.mark(id).place) << id;
+std::vector<figures::Polyline> partitionLines(const ScriptedPicture& picture) {
+    std::vector<figures::Polyline> lines;
+    for (const drawing::Outline& line : outlinesOf(picture.mark("partition/1").parts[0].shape))
+        lines.push_back(line.points);
+    return lines;
 }
 
-TEST(NodeGraph, ServersDoNotPassThroughEachOtherWhenAPartitionForms) {
-    constexpr int samples = 20;
-    constexpr double minDistance = 50;
-    const ScriptedPicture whole("topic raft");
-    for (const std::string groups : {"S1 S2 | S3 S4 S5", "S1 S5 | S2 S3 S4", "S1 S2 S3 | S4 S5"}) {
-        const ScriptedPicture split("topic raft\npartition " + groups);
-        for (int sample = 0; sample <= samples; ++sample) {
-            const auto placeOf = [&](int server) {
-                const std::string id = "server/S" + std::to_string(server);
-                return between(whole.mark(id).place, split.mark(id).place, 1.0 * sample / samples);
-            };
-            for (int a = 1; a <= 5; ++a)
-                for (int b = 1; b < a; ++b)
-                    EXPECT_GT(distance(placeOf(a), placeOf(b)), minDistance) << groups;
-        }
+TEST(NodeGraph, APartitionsLineCrossesExactlyTheLinksThatItCuts) {
+    for (const std::string inside : {"S4", "S1 S2", "S1 S5", "S3 S4"}) {
+        std::string script = "topic raft\npartition " + inside + " |";
+        const auto isInside = [&](int server) {
+            return inside.find(std::to_string(server)) != std::string::npos;
+        };
+        for (int server = 1; server <= 5; ++server)
+            if (!isInside(server)) script += " S" + std::to_string(server);
+        const ScriptedPicture picture(script);
+        const auto placeOf = [&](int server) {
+            return picture.mark("server/S" + std::to_string(server)).place;
+        };
+        for (int a = 1; a <= 5; ++a)
+            for (int b = 1; b < a; ++b)
+                EXPECT_EQ(figures::firstCrossing({placeOf(a), placeOf(b)}, partitionLines(picture))
+                              .has_value(),
+                          isInside(a) != isInside(b))
+                    << inside << ": " << a << '-' << b;
+        EXPECT_EQ(findMark(picture.figure, "side-of/S1"), nullptr);
     }
 }
 
-TEST(NodeGraph, TextInANarrowGroupAvoidsItsTitleAndTheZigzag) {
+TEST(NodeGraph, LettersShowTheSidesIfTheGroupsAreInterleaved) {
+    const ScriptedPicture picture("topic raft\npartition S1 S3 | S2 S4 S5");
+    EXPECT_TRUE(picture.says("S1 is on side A", "side-of/S1"));
+    EXPECT_TRUE(picture.says("S3 is on side A", "side-of/S3"));
+    EXPECT_TRUE(picture.says("S2 is on side B", "side-of/S2"));
+}
+
+TEST(NodeGraph, TextAvoidsThePartitionsLine) {
     const ScriptedPicture picture(
         "topic raft\nseed 1\ntimeout S1\nsettle\npartition S1 S2 | S3 S4 S5\nrequest S1 x=3\n"
         "run until count(S*.role = leader) = 2\nrun 20 ms\nrequest S5 x=4",
         {.size = {460, 510}, .caption = false, .panels = {"cluster"}});
-    const drawing::Mark& side = picture.mark("side/A");
-    ASSERT_EQ(side.parts.back().key, "title");
-    EXPECT_LT(boundsOf(side.parts.back()).bottom(), boundsOf(picture.mark("status/S1")).y);
     int labels = 0;
     for (const drawing::Mark& mark : picture.figure.marks) {
         if (mark.of.kind() != "packet" || mark.layer != drawing::Layer::labels) continue;
         ++labels;
-        EXPECT_FALSE(overlap(boundsOf(mark.parts.back()),
-                             moved(boundsOf(picture.mark("partition/1")), mark.place * -1)));
+        const drawing::Rect text = moved(boundsOf(mark.parts.back()), mark.place);
+        for (const figures::Polyline& line : partitionLines(picture))
+            for (const drawing::Point point : line)
+                EXPECT_FALSE(contains(text, point)) << mark.id.key();
     }
     EXPECT_GE(labels, 3);
 }
@@ -85,9 +97,9 @@ TEST(NodeGraph, ARaftRejectionNamesAStaleTerm) {
 TEST(NodeGraph, ABlockedMessageTravelsToThePartition) {
     const ScriptedPicture picture("topic raft\npartition S1 | S2 S3 S4 S5\ntimeout S1");
     const drawing::Flight flight = picture.mark("packet/1").flight.value_or(drawing::Flight());
-    EXPECT_TRUE(contains(boundsOf(picture.mark("side/A")), flight.from));
-    EXPECT_GT(flight.to.x, boundsOf(picture.mark("side/A")).right());
-    EXPECT_LT(flight.to.x, boundsOf(picture.mark("side/B")).x);
+    EXPECT_FALSE(figures::firstCrossing({picture.mark("server/S1").place, flight.from},
+                                        partitionLines(picture)));
+    EXPECT_LT(distanceTo(picture.mark("partition/1"), flight.to), 20) << "it touches the line";
 }
 
 TEST(NodeGraph, AMessageDeliveredByHandReachesItsReceiver) {

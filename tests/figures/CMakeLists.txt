@@ -16,6 +16,7 @@ lockstep_test(test_figures
   raft_goldens_test.cpp
   raft_run.cpp
   raft_run.h
+  raft_stage_test.cpp
   ring_charts_test.cpp
   ring_figure_test.cpp
   scale_figure_test.cpp

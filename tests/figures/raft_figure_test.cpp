@@ -42,19 +42,19 @@ TEST(RaftFigure, SaysEachRoleByShapeInkAndWord) {
     run.play({"until raft.leader_elected", "crash S1", "timeout S3"});
     const Figure figure = run.figure(window);
     const Mark& leader = mark(figure, "server/S2");
-    EXPECT_EQ(words(mark(figure, "status/S2"), "role"), "leader");
+    EXPECT_EQ(words(leader, "role"), "leader");
     EXPECT_NE(part(leader, "star"), nullptr);
     EXPECT_EQ(part(leader, "body")->style.fill, drawing::Ink::leader);
     const Mark& candidate = mark(figure, "server/S3");
-    EXPECT_EQ(words(mark(figure, "status/S3"), "role"), "candidate");
+    EXPECT_EQ(words(candidate, "role"), "candidate");
     EXPECT_TRUE(std::holds_alternative<drawing::Path>(part(candidate, "body")->shape));
     const Mark& down = mark(figure, "server/S1");
-    EXPECT_EQ(words(mark(figure, "status/S1"), "role"), "down");
+    EXPECT_EQ(words(down, "role"), "crashed");
     EXPECT_EQ(part(down, "body")->style.dash, drawing::Dash::dashed);
     EXPECT_EQ(part(down, "timer"), nullptr);
-    EXPECT_EQ(words(mark(figure, "status/S4"), "role"), "voted for S2");
-    EXPECT_EQ(words(mark(testing::RaftRun(3).figure(window), "status/S1"), "role"), "follower");
-    EXPECT_EQ(words(candidate, "term"), "term 2");
+    EXPECT_EQ(words(mark(figure, "server/S4"), "role"), "voted S2");
+    EXPECT_EQ(words(mark(testing::RaftRun(3).figure(window), "server/S1"), "role"), "follower");
+    EXPECT_EQ(words(mark(figure, "term/S3"), "text"), "term 2");
 }
 
 TEST(RaftFigure, AnEntryIsReadableAsItLeavesAnyLeader) {
@@ -65,8 +65,8 @@ TEST(RaftFigure, AnEntryIsReadableAsItLeavesAnyLeader) {
             run.play({"timeout " + leader, "settle", "request " + leader + " x=7"});
             int readable = 0;
             for (const Mark& one : run.figure({980, 560}).marks)
-                if (one.flight && words(one, "words") == "Append x=7") ++readable;
-            EXPECT_EQ(readable, 1) << leader << " of " << servers;
+                if (one.flight && words(one, "value") == "x=7") ++readable;
+            EXPECT_EQ(readable, servers - 1) << leader << " of " << servers;
         }
     }
 }
@@ -75,22 +75,24 @@ TEST(RaftFigure, AJointTallyLabelsBothConfigurations) {
     const testing::ScriptedPicture picture(
         "topic raft\nservers 3\nnoop on\ncatch-up off\nmembership joint\ntimeout S1\nsettle\nadd "
         "S4\n");
-    EXPECT_THAT(words(picture.mark("votes/S1"), "count"), ::testing::EndsWith("1 of 3 old"));
-    EXPECT_THAT(words(picture.mark("votes/S1"), "second-count"), ::testing::EndsWith("1 of 4 new"));
+    EXPECT_THAT(words(picture.mark("votes/S1"), "count"),
+                ::testing::ContainsRegex("^old: 1.*, needs 2$"));
+    EXPECT_THAT(words(picture.mark("votes/S1"), "second-count"),
+                ::testing::ContainsRegex("^new: 1.*, needs 3$"));
 }
 
 TEST(RaftFigure, EachRivalHasItsOwnInkForItsTallyItsLinksAndItsVoters) {
     testing::RaftRun run(5);
     run.play({"timeout S3", "timeout S4"});
     const Figure first = run.figure(window);
-    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "1 of 5 votes");
+    EXPECT_EQ(words(mark(first, "votes/S3"), "count"), "1 vote, needs 3");
     const drawing::Paint ink = part(mark(first, "server/S3"), "body")->style.stroke;
     EXPECT_NE(ink, part(mark(first, "server/S4"), "body")->style.stroke);
     run.play({"deliver request-vote S3->S5"});
-    EXPECT_EQ(words(mark(run.figure(window), "status/S5"), "role"), "voted for S3");
+    EXPECT_EQ(words(mark(run.figure(window), "server/S5"), "role"), "voted S3");
     run.play({"deliver vote S5->S3", "deliver request-vote S4->S5", "deliver vote S5->S4"});
     const Figure second = run.figure(window);
-    EXPECT_EQ(words(mark(second, "votes/S3"), "count"), "2 of 5 votes");
+    EXPECT_EQ(words(mark(second, "votes/S3"), "count"), "2 votes, needs 3");
     EXPECT_EQ(part(mark(second, "votes/S3"), "dot1")->style.fill, ink);
     EXPECT_EQ(part(mark(second, "votes/S3/outline"), "S5")->style.stroke, ink);
     EXPECT_EQ(part(mark(second, "server/S5"), "tint")->style.stroke, ink);
@@ -98,20 +100,22 @@ TEST(RaftFigure, EachRivalHasItsOwnInkForItsTallyItsLinksAndItsVoters) {
     run.play({"deliver request-vote S3->S1", "deliver vote S1->S3"});
     run.play({"deliver request-vote S3->S2", "deliver vote S2->S3"});
     const Figure third = run.figure(window);
-    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "3 of 5: elected");
+    EXPECT_EQ(words(mark(third, "votes/S3"), "count"), "3 votes: elected");
     EXPECT_EQ(part(mark(third, "votes/S3"), "dot3"), nullptr) << "a late vote fills no slot";
 }
 
-TEST(RaftFigure, AStaleLeaderLooksPowerlessUnlessAQuestionIsOpen) {
-    const testing::ScriptedPicture picture(
-        "topic raft\ntimeout S1\nsettle\npartition S1 S2 | S3 S4 S5\ntimeout S3\nsettle");
-    EXPECT_EQ(words(picture.mark("status/S1"), "role"), "stale leader");
-    EXPECT_EQ(part(picture.mark("server/S1"), "body")->style.fill, drawing::Ink::panel);
-    EXPECT_EQ(part(picture.mark("server/S1"), "solid-body"), nullptr);
-    EXPECT_EQ(part(picture.mark("server/S3"), "body")->style.fill, drawing::Ink::leader);
-    EXPECT_EQ(words(mark(picture.hushed, "status/S1"), "role"), "leader");
-    EXPECT_EQ(part(mark(picture.hushed, "server/S1"), "solid-body")->style.fill,
-              drawing::Ink::leader);
+TEST(RaftFigure, OnlyAStillFigureShowsAStaleLeaderAsPowerless) {
+    const std::string script =
+        "topic raft\ntimeout S1\nsettle\npartition S1 S2 | S3 S4 S5\ntimeout S3\nsettle";
+    const testing::ScriptedPicture still(script, {.panels = {"cluster:still"}});
+    EXPECT_EQ(part(still.mark("server/S1"), "body")->style.fill, drawing::Ink::panel);
+    EXPECT_EQ(part(still.mark("server/S1"), "solid-body"), nullptr);
+    EXPECT_NE(part(mark(still.hushed, "server/S1"), "solid-body"), nullptr);
+
+    const testing::ScriptedPicture live(script + "\nrequest S1 x=1");
+    EXPECT_EQ(part(live.mark("server/S1"), "body")->style.fill, drawing::Ink::leader);
+    EXPECT_EQ(part(live.mark("votes/S1"), "count")->style.fill, drawing::Ink::no);
+    EXPECT_EQ(part(mark(live.hushed, "votes/S1"), "count"), nullptr);
 }
 
 TEST(RaftFigure, ALinkIsDrawnOnlyWhileItIsUsedCutOrPointedAt) {
@@ -163,7 +167,7 @@ TEST(RaftFigure, MessagesFlyWhereTheyGoAndSayWhatTheyCarry) {
         EXPECT_LT(shown.flight->sent, shown.flight->due);
         EXPECT_NE(shown.description.text.find("AppendEntries"), std::string::npos);
         if (const Mark* label = drawing::findMark(figure, shown.id.key() + "/label"))
-            labels += words(*label, "words") == "Append x=7" ? 1 : 0;
+            labels += words(*label, "words") == "Append" ? 1 : 0;
     }
     EXPECT_EQ(labels, 1) << "a broadcast has one label";
 }
@@ -192,25 +196,26 @@ TEST(RaftFigure, DrawsCutsOneWayAndBothAndTheSidesOfAPartition) {
     EXPECT_EQ(mark(figure, "side/B").description.text, "Side B of the partition: S3 S4 S5.");
     run.play({"partition S1 S3 | S2 S4 S5"});
     figure = run.figure(window);
-    EXPECT_EQ(words(mark(figure, "side/A"), "title"), "2 of 5 servers");
-    EXPECT_TRUE(contains(boundsOf(mark(figure, "side/A")), mark(figure, "server/S3").place));
-    EXPECT_TRUE(contains(boundsOf(mark(figure, "side/B")), mark(figure, "server/S2").place));
+    EXPECT_EQ(mark(figure, "side/A").description.text, "Side A of the partition: S1 S3.");
+    EXPECT_NE(part(mark(figure, "partition/1"), "line"), nullptr);
 }
 
-TEST(RaftFigure, TheSidesOfAPartitionCountOnlyVoters) {
+TEST(RaftFigure, InAStillFigureTheSidesOfAPartitionCountOnlyVoters) {
+    const figures::View still{.panels = {"cluster:still"}};
     const std::string start = "topic raft\nservers 5\nnoop on\ntimeout S1\nsettle\n";
     const std::string partition = "partition S1 S2 | S3 S4 S5\n";
-    const testing::ScriptedPicture removed(start + "remove S5\nsettle\n" + partition);
+    const testing::ScriptedPicture removed(start + "remove S5\nsettle\n" + partition, still);
     EXPECT_EQ(words(removed.mark("side/B"), "title"), "2 of 4 voters");
-    const testing::ScriptedPicture changing(start + partition + "remove S5\nsettle\n");
+    const testing::ScriptedPicture changing(start + partition + "remove S5\nsettle\n", still);
     EXPECT_EQ(part(changing.mark("side/B"), "title"), nullptr);
 }
 
 // In a low picture too.
 TEST(RaftFigure, TheOutlinesOfTwoSidesDoNotCross) {
-    testing::RaftRun run(5);
-    run.play({"partition S1 S2 | S3 S4 S5"});
-    const Figure figure = run.figure({624, 400}, true);
+    const Figure figure =
+        testing::ScriptedPicture("topic raft\npartition S1 S2 | S3 S4 S5",
+                                 {.size = {624, 400}, .panels = {"cluster:still"}})
+            .figure;
     EXPECT_FALSE(overlap(boundsOf(mark(figure, "side/A")), boundsOf(mark(figure, "side/B"))));
 }
 
@@ -302,9 +307,9 @@ TEST(RaftFigure, Figure7IsWholeInASmallWindow) {
 TEST(RaftFigure, ALeaderSaysWhatItWasAskedFor) {
     testing::RaftRun run(3);
     run.play({"timeout S1", "settle", "request S1 x=1", "settle", "read S1 x"});
-    EXPECT_EQ(words(mark(run.figure(window), "status/S1"), "remark1"), "reading x");
+    EXPECT_EQ(words(mark(run.figure(window), "status/S1"), "remark0"), "reading x");
     run.play({"settle"});
-    EXPECT_EQ(words(mark(run.figure(window), "status/S1"), "remark1"), "");
+    EXPECT_EQ(drawing::findMark(run.figure(window), "status/S1"), nullptr);
 }
 
 TEST(RaftFigure, WhatIsAppliedStandsBesideTheLog) {
@@ -323,9 +328,9 @@ TEST(RaftFigure, ATallyStaysBesideItsOwnerInASmallFigure) {
     testing::RaftRun run(9);
     run.play({"timeout S4"});
     const Figure small = run.figure({430, 370});
-    EXPECT_THAT(words(mark(small, "votes/S4"), "count"), ::testing::StartsWith("1 of 9"));
+    EXPECT_THAT(words(mark(small, "votes/S4"), "count"), ::testing::EndsWith("needs 5"));
     EXPECT_LT(distanceTo(mark(small, "votes/S4"), mark(small, "server/S4").place), 50);
-    EXPECT_EQ(words(mark(run.figure({900, 520}), "votes/S4"), "count"), "1 of 9 votes");
+    EXPECT_EQ(words(mark(run.figure({900, 520}), "votes/S4"), "count"), "1 vote, needs 5");
 }
 
 TEST(RaftFigure, WordsAreNeverTooSmallToRead) {
@@ -351,10 +356,10 @@ TEST(RaftFigure, AStoryNameGoesInTheCircleOrBesideIt) {
 TEST(RaftFigure, StateStaysVisibleUnlessAQuestionHidesItByName) {
     const char* const script = "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=7";
     const testing::ScriptedPicture plain(script);
-    EXPECT_EQ(words(mark(plain.hushed, "server/S1"), "term"), "term 1");
+    EXPECT_EQ(words(mark(plain.hushed, "term/S1"), "text"), "term 1");
     EXPECT_EQ(words(mark(plain.hushed, "cell/S1/1"), "text"), "x=7");
     const testing::ScriptedPicture hiding(script, {.hiddenFacts = {"SERVER.term", "SERVER.log"}});
-    EXPECT_EQ(words(hiding.mark("server/S1"), "term"), "term ?");
+    EXPECT_EQ(words(hiding.mark("term/S1"), "text"), "term ?");
     EXPECT_EQ(words(hiding.mark("cell/S1/1"), "text"), "");
     EXPECT_EQ(words(hiding.mark("cell/S1/1"), "hidden0"), "?");
     EXPECT_EQ(words(hiding.mark("cell/S2/1"), "hidden0"), "?") << "an empty cell looks the same";

@@ -44,7 +44,8 @@ TEST(TightRoom, RaftServersKeepTheirRolesOnASlide) {
     for (const int servers : {3, 5}) {
         const std::string script =
             "servers " + std::to_string(servers) + "\ntimeout S1\ncrash S2\npartition S1 | S3";
-        EXPECT_EQ(countWith(endOf("raft", script, figures::slideDiagramSize), "status/", "role"),
+        const drawing::Figure figure = endOf("raft", script, figures::slideDiagramSize);
+        EXPECT_EQ(countWith(figure, "server/", "role") + countWith(figure, "status/", "role"),
                   servers);
     }
 }

@@ -229,15 +229,14 @@ TEST(MaelstromFigure, DrawsAServiceOnceItIsUsed) {
     EXPECT_NE(findMark(spaceTime(lab.timeline().moment(), {}), "lane/seq-kv"), nullptr);
 }
 
-TEST(MaelstromFigure, APartitionKeepsClientsWithTheirNodesAndServicesReachable) {
+TEST(MaelstromFigure, APartitionSeparatesOnlyNodesAndKeepsServicesReachable) {
     Lab lab(header("echo", 3) + "program own");
     runProgram(lab, {messageTo("seq-kv", R"({"type": "read", "key": "k"})"), "", ""});
     lab.plays("partition n1 n2 | n0\necho n2 hello");
     const Figure figure = figureOf(lab);
     const auto box = [&](const char* key) { return boundsOf(markIn(figure, key)); };
-    EXPECT_TRUE(contains(box("side/A"), box("client/n0")));
-    EXPECT_TRUE(contains(box("side/B"), box("client/n2")));
-    EXPECT_FALSE(overlap(box("side/A"), box("service/seq-kv")));
+    EXPECT_EQ(markIn(figure, "side/A").description.text, "Side A of the partition: n0.");
+    EXPECT_EQ(markIn(figure, "side/B").description.text, "Side B of the partition: n1 n2.");
     const Flight flight = markIn(figure, firstPacket(lab)).flight.value_or(Flight());
     EXPECT_LT(distanceToRect(flight.to, box("service/seq-kv")), 15);
 }

@@ -133,9 +133,9 @@ TEST(PaxosFigure, EachAcceptorHasARowAndEachCountSaysWhatItCounts) {
     EXPECT_EQ(written(figure, "registers/A1", "accepted"), "1.P1");
     EXPECT_EQ(written(figure, "registers/A1", "value"), "x");
     EXPECT_EQ(written(figure, "registers/A3", "accepted"), "none");
-    EXPECT_EQ(written(figure, "quorum/P1", "count"), "0 of 3 counted");
-    EXPECT_EQ(written(figure, "quorum/P2", "count"), "1 of 3 promises");
-    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0 of 3 counted");
+    EXPECT_EQ(written(figure, "quorum/P1", "count"), "0 votes, needs 2");
+    EXPECT_EQ(written(figure, "quorum/P2", "count"), "1 promise, needs 2");
+    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0 votes, needs 2");
     EXPECT_EQ(written(figure, "proposal/P2", "note"), "saw x (1.P1)");
 }
 
@@ -153,8 +153,8 @@ TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
 TEST(PaxosFigure, ACountIsShorterInANarrowDiagram) {
     Lab lab = adopting();
     const auto figure = pictureOf(lab, {460, 700});
-    EXPECT_EQ(written(figure, "quorum/P1", "count"), "0 counted");
-    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0 counted");
+    EXPECT_EQ(written(figure, "quorum/P1", "count"), "0, needs 2");
+    EXPECT_EQ(written(figure, "quorum/L1", "count"), "0, needs 2");
 }
 
 TEST(PaxosFigure, ThePhaseStripHighlightsARequestUntilAnAcceptorAnswers) {
@@ -270,7 +270,7 @@ TEST(PaxosFigure, AProposerKeepsItsInkWhenItRetries) {
 TEST(PaxosFigure, AQuestionHidesTheQuorumSizeAndAnyStateThatItNames) {
     Lab lab = adopting();
     const auto asking = pictureOf(lab, {900, 600}, graphPanels, {drawing::everyFact});
-    EXPECT_EQ(written(asking, "quorum/P2", "count"), "1 promised");
+    EXPECT_EQ(written(asking, "quorum/P2", "count"), "1 promise");
     EXPECT_EQ(written(asking, "registers/A1", "value"), "x");
     const auto hiding = pictureOf(lab, {900, 600}, graphPanels, {"ACCEPTOR.accepted"});
     EXPECT_EQ(written(hiding, "registers/A1", "accepted"), "");

@@ -84,10 +84,10 @@ TEST(AskedFacts, TheVoteTallyDoesNotAnswerTheElectionLessonOf050) {
     });
     ASSERT_NE(question, stops.end());
     const drawing::Figure open = drawStop(*question);
-    EXPECT_THAT(textIn(open, "votes/"), Not(::testing::ContainsRegex("S2|S5|3 of 5")));
+    EXPECT_THAT(textIn(open, "votes/"), Not(::testing::ContainsRegex("S2|S5|3 votes")));
     const drawing::Mark* outline = findMark(open, "votes/S3/outline");
     EXPECT_TRUE(!outline || outline->parts.empty());
-    EXPECT_THAT(textIn(drawStop(*(question + 1)), "votes/"), HasSubstr("3 of 5"));
+    EXPECT_THAT(textIn(drawStop(*(question + 1)), "votes/"), HasSubstr("3 votes"));
 }
 
 TEST(AskedFacts, AreHiddenInALessonAndInAPoll) {

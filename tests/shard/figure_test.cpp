@@ -121,8 +121,9 @@ TEST(ShardFigure, APartitionSplitsTheTableOfAShardsReplicas) {
     const auto isInside = [&](const char* outer, const char* inner) {
         return contains(boundsOf(*findMark(figure, outer)), boundsOf(*findMark(figure, inner)));
     };
-    EXPECT_TRUE(isInside("side/A", "range/S3") && isInside("side/A", "row/foo"));
-    EXPECT_TRUE(isInside("side/B", "range/S3@S3b") && isInside("side/B", "row/foo@S3b"));
+    EXPECT_TRUE(isInside("table/S3", "range/S3") && isInside("table/S3", "row/foo"));
+    EXPECT_TRUE(isInside("table/S3@S3b", "range/S3@S3b") &&
+                isInside("table/S3@S3b", "row/foo@S3b"));
 }
 
 TEST(ShardFigure, ShowsAMoveWithItsRedirects) {

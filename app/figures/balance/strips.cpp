@@ -93,7 +93,8 @@ std::vector<StripCell> picksOf(const Scene& scene, std::size_t room) {
     const core::World& world = scene.after;
     std::vector<StripCell> cells;
     // Numbers above the cells read as request numbers, so they are shown only while the two agree.
-    const bool isNumbered = world.picked == world.asked && world.retried == 0;
+    const bool isNumbered =
+        scene.view.needs.requestNumbers && world.picked == world.asked && world.retried == 0;
     // A pick appears once it has been decided.
     std::uint64_t picked = world.picked;
     for (const auto& [step, plan] : scene.moving) {

@@ -164,7 +164,8 @@ private:
                                          .id = {"workers", scene_.name(id)},
                                          .cell = {side, side},
                                          .group = queue.group,
-                                         .enclosure = queue.enclosure});
+                                         .enclosure = queue.enclosure,
+                                         .closesEarly = true});
         const std::uint32_t all =
             settings.service || settings.queue ? settings.workers : world_.asked;
         station.freeWorkers =
@@ -244,6 +245,7 @@ private:
         if (!isDetailed(look.id)) return look;
         look.size = {travelingToken, travelingToken};
         look.text = number;
+        look.isNumbered = true;
         const auto key = keys_.find(request);
         if (key == keys_.end() || !core::asksWho(world_.settings.policy) || scene_.view.needs.still)
             return look;
@@ -251,6 +253,7 @@ private:
         const double width = textWidth(client, size::small, Weight::bold) + 8;
         if (client.empty() || width > layout_.cell.width) return look;
         look.text = revealing("open", client, number);
+        look.isNumbered = false;
         look.size.width = std::max(width, travelingToken);
         return look;
     }

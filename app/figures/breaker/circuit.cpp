@@ -246,18 +246,17 @@ private:
         addNode(figure_, "caller", node, node.name + '.');
     }
 
-    // The last result that has reached the caller, and how long the caller waited for it.
+    // The latest result once it has reached the caller, and how long the caller waited for it.
     void addResult() {
         const core::CallLog& log = scene_.log;
-        const auto hasArrived = [&](std::size_t i) {
+        const auto hasOutcome = [&](std::size_t i) {
             return log[i].call != 0 && log[i].kind != Kind::passed &&
-                   scene_.progress(i, &Motion::onward) >= 1 &&
                    (!scene_.view.animation.isFullSpeed || scene_.isSampled(log[i].call));
         };
         std::size_t i = log.end();
-        while (i > log.first() && !hasArrived(i - 1))
+        while (i > log.first() && !hasOutcome(i - 1))
             --i;
-        if (i == log.first()) return;
+        if (i == log.first() || scene_.progress(i - 1, &Motion::onward) < 1) return;
         const Entry& entry = log[--i];
         while (i > log.first() && (log[i].call != entry.call || !log[i].begins()))
             --i;
@@ -277,8 +276,9 @@ private:
                              std::string("The caller's last result: ") + word + ' ' + wait + '.');
         mark.reveals = "last";
         addSign(mark, entry.kind, {7, 0}, 6);
-        mark.label("call", "Call " + std::to_string(entry.call), {0, -15}, size::small,
-                   Weight::medium, Ink::muted, Anchor::start);
+        if (scene_.showsNumber(entry.call))
+            mark.label("call", "Call " + std::to_string(entry.call), {0, -15}, size::small,
+                       Weight::medium, Ink::muted, Anchor::start);
         mark.label("word", word, {16, 0}, size::small, Weight::bold, Ink::text, Anchor::start);
         mark.label("wait", wait, {0, 14}, size::small, Weight::medium, Ink::text, Anchor::start);
     }
@@ -332,7 +332,7 @@ private:
                         revealing("calls", "A thread is waiting for call " + call + '.'));
             thread.add("slot", Box{grown(around({}, grid.cell()), -1.5), 3},
                        outlined(Ink::request.soft(), Ink::request, 1.4));
-            if (call.size() <= 2 && grid.cell().width >= 19)
+            if (scene_.showsNumber(calls[i]) && call.size() <= 2 && grid.cell().width >= 19)
                 thread.label("call", call, {}, size::small, Weight::semibold, Ink::text).reveals =
                     "calls";
         }

@@ -224,6 +224,10 @@ std::uint32_t Scene::stride() const {
     return static_cast<std::uint32_t>(std::max(1.0, std::ceil(callsPerSecond() / tokensPerSecond)));
 }
 
+bool Scene::showsNumber(core::CallNumber call) const {
+    return view.needs.requestNumbers || view.animation.followed == tokenId(call);
+}
+
 bool Scene::isSampled(core::CallNumber call) const {
     // Hosts take turns, so a regular sample could always pick the same one.
     return call % stride() == mixed(call / stride()) % stride() ||

@@ -60,6 +60,7 @@ struct Scene {
     // At full speed, one call in this many gets a token.
     std::uint32_t stride() const;
     bool isSampled(core::CallNumber call) const;
+    bool showsNumber(core::CallNumber call) const;
     // The world's calls, and then those whose result is not shown yet. A limit of 0 means none.
     std::vector<core::CallNumber> callsWithThreads(std::size_t limit) const;
     // The time of the last response that the picture has shown.

@@ -52,6 +52,7 @@ TokenLook tokenOf(const Entry& entry, double size) {
     look.description = "Call " + (entry.call == 0 ? "before the start" : number) + ": " +
                        outcome.word + (entry.isLate ? ", late." : ".");
     look.reveals = "last";
+    look.isNumbered = true;
     look.badge = outcome.badge;
     if (entry.kind == Kind::badRequest && entry.isCounted)
         look.badge = entry.countsAsFailure ? Badge::cross : Badge::check;

@@ -130,9 +130,9 @@ Panel clusterPanel(const Moment& moment, const Extent& extent, const ViewState& 
         card.isLit = card != nodeCard(step.before, id, width);
         for (const ServerId to : world.cluster.servers()) {
             if (to == id || (!world.isPbft() && to == bft::commander)) continue;
-            // One side of a partition has no room for PBFT's idle links.
-            if (world.isPbft() && world.cluster.partitioned && !view.needs.blanks &&
-                !isBusy(world, id, to) && !isBusy(step.before, id, to))
+            // In a frame, one side of a partition has no room for PBFT's idle links.
+            if (world.isPbft() && world.cluster.partitioned && view.needs.still &&
+                !view.needs.blanks && !isBusy(world, id, to) && !isBusy(step.before, id, to))
                 continue;
             CardGraph::Channel channel{id.index, to.index, {}, {}, saidOn(world, id, to)};
             if (world.traitors.contains(id)) channel.status = {"", traitorsFact, Ink::no};

@@ -50,16 +50,15 @@ std::optional<Votes> replicaVotes(const StepOf<bft::World>& step, ServerId id,
                 isPrepare ? "pre-prepare and prepares counted" : "commits counted"};
     if (votes.voters.empty()) return std::nullopt;
     const std::string name = nodeText(world, id);
-    // The primary's pre-prepare is its vote.
-    const int given = isPrepare ? 1 : 0;
+    // In the prepare phase, the primary's pre-prepare is its vote.
     votes.text =
         votes.isComplete
             ? name + revealing(phaseFact, (isPrepare ? " has prepared " : " has committed ") +
                                               valueText(world, entry.request))
-            : name + revealing(neededFact,
-                               fmt::format(": {}{} of {} {}", isPrepare ? "primary + " : "",
-                                           votes.voters.size() - given, votes.needed - given,
-                                           isPrepare ? "prepares" : "commits"));
+            : name + revealing(neededFact, fmt::format(": {}, needs {}",
+                                                       text::count(votes.voters.size(),
+                                                                   isPrepare ? "vote" : "commit"),
+                                                       votes.needed));
     return votes;
 }
 
@@ -77,7 +76,7 @@ std::optional<Votes> clientVotes(const StepOf<bft::World>& step) {
             const std::string progress =
                 count > votes.needed
                     ? fmt::format("{} matching replies", count)
-                    : fmt::format("{} of {} matching replies", count, votes.needed);
+                    : towardGoal(text::count(count, "match", "matches"), votes.needed).text;
             votes.text = votes.isComplete ? "Result accepted" : revealing(neededFact, progress);
             return votes;
         }
@@ -132,7 +131,7 @@ std::vector<Quorum> quorumsAt(const Moment& moment) {
     });
     quorum.brief =
         nodeText(world, id) +
-        revealing(neededFact, fmt::format(": {} of {} agree", votes->voters.size(), votes->needed));
+        revealing(neededFact, fmt::format(": {}, needs {}", votes->voters.size(), votes->needed));
     quorum.legend = votes->legend;
     quorum.description = votes->text + '.';
     quorum.reveals = phaseFact;

@@ -116,15 +116,15 @@ std::uint32_t neededFor(const core::World& world, bool isReading) {
     return isReading ? world.readQuorum() : world.writeQuorum();
 }
 
-// "1 of 2 replies".
+// "1 reply, needs 2".
 Phrase progressText(std::size_t count, std::uint32_t needed, bool isReading) {
-    return revealing(
-        neededFact, fmt::format("{} of {} {}", count, needed, isReading ? "replies" : "acks"),
-        isReading ? text::count(count, "reply", "replies") : text::count(count, "ack"));
+    return towardGoal(
+        isReading ? text::count(count, "reply", "replies") : text::count(count, "ack"),
+        static_cast<int>(needed), neededFact);
 }
 
 Phrase briefProgress(const core::Client& client, std::uint32_t needed) {
-    return revealing(neededFact, fmt::format("{} of {}", client.answered.size(), needed),
+    return revealing(neededFact, fmt::format("{}, needs {}", client.answered.size(), needed),
                      "waiting");
 }
 

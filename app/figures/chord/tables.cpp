@@ -81,6 +81,11 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
     return panel;
 }
 
+// Live, a longer name would widen the table and move the ring.
+std::string rowName(const dht::World& world, ServerId id, const ViewState& view) {
+    return nodeLabel(world, id) + (view.needs.still && !world.cluster.up(id) ? " (down)" : "");
+}
+
 Panel allFingersPanel(const dht::World& world, const ViewState& view) {
     Table table{view.needs.blanks ? "FINGER TABLES" : "FINGERS (STALE ONES MARKED)"};
     table.minCellWidth = 36;
@@ -90,8 +95,8 @@ Panel allFingersPanel(const dht::World& world, const ViewState& view) {
     for (const ServerId id : world.cluster.servers())
         clockwise[world.at(id).id] = id;
     for (const auto& [position, id] : clockwise) {
-        Table::Row row{{"all-fingers", world.setup->name(id)},
-                       nodeLabel(world, id) + (world.cluster.up(id) ? "" : " (down)")};
+        Table::Row row{{"all-fingers", world.setup->name(id)}, rowName(world, id, view)};
+        row.isDown = !world.cluster.up(id);
         for (std::uint32_t i = 0; i < world.idBits(); ++i) {
             row.cells.emplace_back(
                 StateValue{nodeLabel(world, world.at(id).fingers[i]), fingerFact});
@@ -115,10 +120,11 @@ std::vector<Panel> withTables(const RingPanel& ring, const dht::World& world, Se
         const std::string keys = node.keys.size() > 4 ? text::count(node.keys.size(), "key")
                                                       : listOf(node.keys, ", ", idText);
         all.rows.push_back({{"pointers", world.setup->name(id)},
-                            nodeLabel(world, id) + (world.cluster.up(id) ? "" : " (down)"),
+                            rowName(world, id, view),
                             {StateValue{nodeLabel(world, node.predecessor), predecessorFact},
                              StateValue{nodeLabel(world, node.fingers[0]), successorFact},
                              StateValue{keys.empty() ? "none" : keys, keysFact}}});
+        all.rows.back().isDown = !world.cluster.up(id);
         if (world.nodes.size() > 16) continue;  // the menu of panels would be too long
         Panel& own = panels.emplace_back(fingersPanel(ring, world, id, view));
         own.name += '-' + world.setup->name(id);

@@ -70,7 +70,7 @@ public:
         if (world_.given.value) addGivenMessages(*world_.given);
         if (!isImportedLog(moment) && moment.after->messagesSent() > 0)
             addPastIncidents(moment, 4 * fitting);
-        sequence.groupLanes(world_.cluster);
+        sequence.groupLanes(world_.cluster, state.needs.still);
         if (const auto hovered = eventOf(world_, state.hovered))
             sequence.focusOn(numberOf(*hovered));
         if (!world_.cut) return;

@@ -94,7 +94,7 @@ void addPills(Mark& mark, const ServerNotes& notes, const Rect& area) {
 // Each of the following places the nodes, and sets each node's plate to the space for its notes.
 
 // The senders line up with their lanes in the monitor's card.
-NodeGraph heartbeatGraph(const World& world, const Rect& area) {
+NodeGraph heartbeatGraph(const World& world, const Rect& area, bool isFrame) {
     constexpr double noteWidth = 96;
     const Rows rows(world, area);
     const double largest = std::clamp(0.14 * area.width, 27.0, 40.0);
@@ -102,6 +102,7 @@ NodeGraph heartbeatGraph(const World& world, const Rect& area) {
     const bool hasNotes = rows.pitch - 2 * radius >= 2 * notePitch - 2;
     NodeGraph graph =
         graphOf(world, {area.x, rows.card.y, area.width, area.bottom() - rows.card.y}, radius);
+    graph.isFrame = isFrame;
     graph.shape = GraphShape::columns;
     graph.spacing = 2;
     graph.linkKind = [](std::size_t a, std::size_t) {
@@ -126,11 +127,12 @@ NodeGraph heartbeatGraph(const World& world, const Rect& area) {
     return graph;
 }
 
-NodeGraph swimGraph(const World& world, const Rect& area) {
+NodeGraph swimGraph(const World& world, const Rect& area, bool isFrame) {
     constexpr double width = 112;
     const bool isCrowded = world.cluster.size() > maxRoomyMembers;
     const double radius = (isCrowded ? 18 : std::clamp(area.height / 12, 27.0, 36.0)) + timerGap;
     NodeGraph graph = graphOf(world, area, radius);
+    graph.isFrame = isFrame;
     graph.countedNoun = "member";
     graph.decorateLink = [isCrowded](std::size_t, std::size_t, Mark& link) {
         if (Part* line = link.find("line"); line && isCrowded) line->style.opacity = 0.45;
@@ -148,17 +150,17 @@ NodeGraph swimGraph(const World& world, const Rect& area) {
     return graph;
 }
 
-// Clients are below the services. Any two nodes alone in a partition group share a column.
+// Clients are below the services. In a frame, two nodes alone in a partition group share a column.
 bool isInLowerRow(const NodeGraph& graph, ServerId id) {
     std::vector<std::size_t> group;
     for (std::size_t i = 0; i < graph.nodes.size(); ++i)
         if (!graph.isSeparated(i, id.index)) group.push_back(i);
-    return group.size() == 2 ? id.index == group.back() : core::isClient(id);
+    return graph.isFrame && group.size() == 2 ? id.index == group.back() : core::isClient(id);
 }
 
-NodeGraph leaseGraph(const World& world, const Rect& room) {
+NodeGraph leaseGraph(const World& world, const Rect& room, bool isFrame) {
     constexpr double radius = 28 + timerGap;
-    const bool isPartitioned = world.cluster.partitioned;
+    const bool isPartitioned = isFrame && world.cluster.partitioned;
     const Rect area = around(room.center(), {std::min(room.width, isPartitioned ? 840.0 : 560.0),
                                              std::min(room.height, 460.0)});
     NodeGraph graph = graphOf(world, area, radius);
@@ -166,6 +168,7 @@ NodeGraph leaseGraph(const World& world, const Rect& room) {
         graph.nodes.resize(core::maxLeaseServers);
         graph.area.height -= notePitch;
     }
+    graph.isFrame = isFrame;
     graph.shape = GraphShape::rows;
     graph.linkKind = [](std::size_t a, std::size_t b) {
         return core::isClient(serverAt(a)) == core::isClient(serverAt(b)) ? LinkKind::none
@@ -187,9 +190,9 @@ NodeGraph leaseGraph(const World& world, const Rect& room) {
     return graph;
 }
 
-NodeGraph arranged(const World& world, const Rect& area) {
-    if (world.isHeartbeat()) return heartbeatGraph(world, area);
-    return world.isSwim() ? swimGraph(world, area) : leaseGraph(world, area);
+NodeGraph arranged(const World& world, const Rect& area, bool isFrame) {
+    if (world.isHeartbeat()) return heartbeatGraph(world, area, isFrame);
+    return world.isSwim() ? swimGraph(world, area, isFrame) : leaseGraph(world, area, isFrame);
 }
 
 // An arrow while the server sends heartbeats, and otherwise "silence".
@@ -237,8 +240,7 @@ void addMember(Figure& figure, const Step& step, NodeGraph::Node& node, const Se
 void drawCluster(Figure& figure, const Moment& moment, const ViewState& view, const Rect& area) {
     const Step step(moment);
     const World& world = step.after;
-    NodeGraph graph = arranged(world, area);
-    graph.isFrame = view.needs.still;
+    NodeGraph graph = arranged(world, area, view.needs.still);
     graph.isBlank = view.needs.blanks;
     // A frame without a detector's card has the verdicts beside the senders.
     const auto isCard = [](const std::string& name) { return name == "timeout" || name == "phi"; };
@@ -254,7 +256,7 @@ void drawCluster(Figure& figure, const Moment& moment, const ViewState& view, co
                  {area.center().x, area.bottom() - 7});
     }
     // Each server labels only its oldest heartbeat.
-    GraphTraffic traffic = trafficOf(moment, styleMessage);
+    GraphTraffic traffic = (graph.isFrame ? trafficOf : liveTrafficOf)(moment, styleMessage);
     ServerSet labeled;
     for (GraphMessage& message : traffic.messages) {
         if (message.head && labeled.contains(serverAt(message.from))) message.label = {};
@@ -353,7 +355,9 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     if (world.isSwim()) place = {Dock::center, {400, count <= 4 ? 300.0 : 330.0}, {560, 350}};
     if (view.needs.still && !world.isHeartbeat()) place.minimum.height = maxFrameHeight;
     if (world.isSwim() && count > maxRoomyMembers) place.minimum = {680, 400};
-    place = grownToFit(place, view, [&](const Rect& area) { return arranged(world, area).scale; });
+    place = grownToFit(place, view, [&](const Rect& area) {
+        return arranged(world, area, view.needs.still).scale;
+    });
     return {"cluster", {place}, [moment, view](Figure& figure, const Rect& area) {
                 drawCluster(figure, moment, view, area);
             }};

@@ -23,7 +23,7 @@ constexpr double leastForName = 46;  // from here on, a cell is drawn as a round
 // The sandbox's narration refers to replicas by name, so it also labels smaller, square cells.
 constexpr double minLabeledSquare = 34;
 constexpr std::size_t mostFlying = 1000;
-// With more replicas, the sandbox omits the messages, which would cover the cells' numbers.
+// With more replicas, the sandbox shows only lost messages, so that the cells stay legible.
 constexpr std::size_t mostWithMessages = 64;
 
 // The number of servers that each wave reached. Wave 0 is always present.
@@ -68,6 +68,7 @@ public:
             cell_ = std::min(cell_, cellSize(group, columnsFor(group)));
         for (const NodeGraph::Group& group : groups)
             placeCells(group);
+        if (!graph_.isFrame) graph_.borders = bordersBetweenCells(columnsFor(groups.front()));
     }
 
     void draw() {
@@ -80,7 +81,13 @@ public:
                                   step_.label(packet.to) + '.';
         };
         GraphTraffic traffic;
-        if (showsMessages_) traffic = packetTraffic<core::World>(moment_, mostFlying, style);
+        if (!graph_.isFrame) traffic = packetTraffic<core::World>(moment_, mostFlying, style);
+        if (!showsMessages_) {
+            std::erase_if(traffic.messages, [](const GraphMessage& message) {
+                return message.state != GraphMessage::State::lost;
+            });
+            traffic.omitted = 0;
+        }
         drawGraph(figure_, graph_, std::move(traffic), [&] {
             for (const NodeGraph::Node& node : graph_.nodes)
                 addServer(node.server);
@@ -124,6 +131,20 @@ private:
             NodeGraph::Node& node = graph_.nodes[group.members[i]];
             node.center = cellArea(group).center() + (cell - middle) * cell_;
         }
+    }
+
+    std::vector<Polyline> bordersBetweenCells(std::size_t columns) const {
+        std::vector<Polyline> borders;
+        const std::size_t count = graph_.nodes.size();
+        const double half = cell_ / 2;
+        for (std::size_t i = 0; i < count; ++i) {
+            const Point corner = graph_.nodes[i].center + Point{half, half};
+            if (i + 1 < count && (i + 1) % columns != 0 && graph_.isSeparated(i, i + 1))
+                borders.push_back({corner - Point{0, cell_}, corner});
+            if (i + columns < count && graph_.isSeparated(i, i + columns))
+                borders.push_back({corner - Point{cell_, 0}, corner});
+        }
+        return borders;
     }
 
     void addHeading() {

@@ -189,7 +189,8 @@ private:
     static constexpr std::size_t manyChannels = 12;
 
     GraphTraffic cardTraffic() const {
-        GraphTraffic traffic = trafficOf(moment_, cluster_.style);
+        GraphTraffic traffic =
+            (view_.needs.still ? trafficOf : liveTrafficOf)(moment_, cluster_.style);
         hideTraffic(traffic, view_.edits.get());
         const auto& nodes = cluster_.graph.nodes;
         for (GraphMessage& message : traffic.messages) {
@@ -362,7 +363,9 @@ private:
     // Past the middle, where opposite channels meet and diagonals cross.
     void addChannelNote(Figure& figure, const NodeGraph& graph,
                         const CardGraph::Channel& one) const {
-        if (one.note.text.empty() || view_.needs.blanks || !graph.groups.empty()) return;
+        if (one.note.text.empty() || view_.needs.blanks || !graph.groups.empty() ||
+            graph.isSeparated(one.from, one.to))
+            return;
         const NodeGraph::Node& from = graph.nodes[one.from];
         const NodeGraph::Node& to = graph.nodes[one.to];
         const Flight line = lane(graph, one.from, one.to);

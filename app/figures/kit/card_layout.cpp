@@ -70,8 +70,7 @@ public:
         if (count > 5) least = {4.6 * card.width, least.height + 60};
         if (cluster_.span.height > 0)
             least = {2 * card.width + cluster_.span.width, cluster_.span.height};
-        // A partition needs more room. The live diagram shrinks instead, so that its panels stay
-        // put.
+        // In a frame, a partition needs more room.
         while (view_.needs.still && isCrowded(least))
             least = {1.06 * least.width, 1.02 * least.height};
         const double growth = count > 4 ? 1.4 : 1.3;
@@ -205,11 +204,10 @@ private:
             return true;
         };
         const Rect& area = graph_.area;
-        const double top = area.y + (graph_.groups.empty() ? 0 : 24);
         for (Size size = tallySize(cluster_.tallySlots); size.width >= narrowestTally();
              size.width -= 8) {
             for (const double x : {area.right() - size.width, area.x})
-                if (const Rect rect{x, top, size.width, size.height}; isFree(rect)) return rect;
+                if (const Rect rect{x, area.y, size.width, size.height}; isFree(rect)) return rect;
         }
         return {};
     }
@@ -230,12 +228,8 @@ private:
             std::max(rowOf(group, tier).size(), isWhole ? cluster_.tiers[tier].columns : 0));
     }
 
-    // The inset is in the group of the top row's last card.
-    bool hasInset(const NodeGraph::Group& group, std::size_t tier) const {
-        const auto last = std::find_if(graph_.nodes.rbegin(), graph_.nodes.rend(),
-                                       [](const NodeGraph::Node& node) { return node.tier == 0; });
-        return tier == 0 && cluster_.inset.draw && !view_.needs.still &&
-               last->machine.group == graph_.nodes[group.members.front()].machine.group;
+    bool hasInset(std::size_t tier) const {
+        return tier == 0 && cluster_.inset.draw && !view_.needs.still;
     }
 
     double groupWidth(const NodeGraph::Group& group) const {
@@ -245,7 +239,7 @@ private:
                 view_.needs.still && !view_.needs.abbreviations ? cardGap : cardGap / 2;
             width = std::max(width,
                              columnsIn(group, tier) * (layout_.metrics.at(tier).size.width + gap) +
-                                 (hasInset(group, tier) ? cluster_.inset.minimum.width : 0));
+                                 (hasInset(tier) ? cluster_.inset.minimum.width : 0));
         }
         return width + (group.members.size() < graph_.nodes.size() ? 2 * cardsMargin : 0);
     }
@@ -260,7 +254,7 @@ private:
 
     // The inset gets its full width before the cards get more than they need.
     double insetWidth(const NodeGraph::Group& group, std::size_t tier) const {
-        if (!hasInset(group, tier)) return 0;
+        if (!hasInset(tier)) return 0;
         const CardGraph::Tier& limits = cluster_.tiers[0];
         const double card =
             group.box.width > 560 ? limits.maxWidth + cardGap : limits.minWidth + 2 * cardGap;
@@ -313,7 +307,7 @@ private:
         for (std::size_t i = 0; i < row.size(); ++i) {
             const double cell = cellWidth(group, tier);
             double x = group.box.x + cell * (static_cast<double>(i) + 0.5);
-            if (i + 1 == row.size() && hasInset(group, tier)) {
+            if (i + 1 == row.size() && hasInset(tier)) {
                 layout_.inset = {x - cell / 2 + 5, 0, insetWidth(group, tier) - 10, topRowHeight()};
                 x += insetWidth(group, tier);
             }

@@ -8,6 +8,7 @@
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/message_spacing.h"
 #include "figures/kit/obstacles.h"
+#include "figures/kit/partition_line.h"
 
 namespace lockstep::figures {
 namespace {
@@ -159,7 +160,8 @@ Flight openLane(const NodeGraph& graph, const GraphMessage& message, const Fligh
     if (!graph.isSeparated(message.from, message.to)) return lane;
     const Point open = openPartOfLink(graph, message).to - lane.from;
     const Point whole = lane.to - lane.from;
-    const double share = graph.areGroupsStacked ? open.y / whole.y : open.x / whole.x;
+    double share = graph.areGroupsStacked ? open.y / whole.y : open.x / whole.x;
+    if (graph.borders) share = firstCrossing(lane, *graph.borders).value_or(0.5);
     return {lane.from, between(lane.from, lane.to, std::clamp(share, 0.1, 1.0))};
 }
 
@@ -204,7 +206,7 @@ void addChannelTraffic(Figure& figure, const NodeGraph& graph, const GraphTraffi
                 figure.marks.emplace_back(lostMark(0, lane, between(lane.from, lane.to, 0.6)));
             mark.id = message.id;
             mark.description = message.description;
-            mark.lit = !graph.isFrame;
+            mark.lit = !graph.isFrame && message.isNew;
             takenNow.push_back(around(mark.place, {20, 20}));
         } else if (!graph.isFrame) {
             // An early delivery slides under its receiver.

@@ -56,7 +56,7 @@ public:
     GraphLayout(NodeGraph& graph, bool keepsTiers) : graph_(graph), keepsTiers_(keepsTiers) {
         for (std::size_t i = 0; i < graph.nodes.size(); ++i) {
             auto group = std::find_if(groups_.begin(), groups_.end(), [&](const auto& one) {
-                return !graph.isSeparated(one.members.front(), i);
+                return !graph.isFrame || !graph.isSeparated(one.members.front(), i);
             });
             if (group == groups_.end()) group = groups_.emplace(group);
             group->members.push_back(i);

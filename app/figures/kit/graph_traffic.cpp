@@ -11,6 +11,7 @@
 #include "figures/kit/graph.h"
 #include "figures/kit/message_spacing.h"
 #include "figures/kit/obstacles.h"
+#include "figures/kit/partition_line.h"
 
 namespace lockstep::figures {
 namespace {
@@ -53,7 +54,7 @@ Point offPlate(const NodeGraph::Node& node, Point end, Point other) {
     return end;
 }
 
-// The part of a link up to the partition. It swerves if it would run through another node.
+// The part of a frame's link up to the partition. It swerves if it would run through another node.
 Flight linkToPartition(const NodeGraph& graph, std::size_t from, const Flight& link) {
     const Rect side = grown(graph.boxOf(from), partitionGap / 2);
     const Point along = link.to - link.from;
@@ -86,7 +87,7 @@ Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
     const Point lane = Point{-along.y, along.x} * laneOffset;
     Point end;
     if (graph.isSeparated(message.from, message.to)) {
-        end = link.to + lane;
+        end = shortOf(link.to, messageRadius + 3) + lane;
     } else if (graph.isCut(message.from, message.to)) {
         end = shortOf(link.to, 2 * messageRadius) + lane;
     } else {
@@ -107,6 +108,16 @@ void customizeShape(Mark& mark, const GraphMessage& message) {
         // An outline keeps overlapping messages from merging into one shape.
         if (one.key == "head" && !one.style.stroke) one.style.stroke = Ink::ground;
         if (message.head && one.key == "head") one.shape = *message.head;
+    }
+    if (const ValueChip& chip = message.chip; chip.ink) {
+        std::erase_if(mark.parts, [](const Part& one) { return one.key != "trail"; });
+        mark.add("head", Box{around({}, chip.size()), 4}, outlined(chip.ink, Ink::ground, 1))
+            .reveals = chip.reveals;
+        mark.label("value", chip.text, {}, size::small, Weight::bold, chip.ink.on()).reveals =
+            chip.reveals;
+        if (!chip.reveals.empty())
+            mark.add("no-value", Circle{{}, messageRadius - 2}, filled(Ink::muted)).standsInFor =
+                chip.reveals;
     }
     if (message.reveals.empty()) return;
     mark.add("blank", Circle{{}, messageRadius - 2}, filled(Ink::muted)).standsInFor =
@@ -131,6 +142,7 @@ std::optional<Point> placeOfCount(const NodeGraph& graph, std::size_t count,
 
 // Heads may touch at their rims.
 Rect bodyOf(const GraphMessage& message, Point along) {
+    if (message.chip.ink) return around({}, message.chip.size());
     Mark mark;
     addPacketShape(mark, message.look, Ink::text, along);
     Part& head = mark.get("head");
@@ -144,14 +156,12 @@ public:
         : figure_(figure), graph_(graph), traffic_(std::move(traffic)), clear_(std::move(clear)) {}
 
     void draw() {
-        // Text about a node must not stray to another side of the partition.
-        for (Label& label : traffic_.labels)
-            keepInGroup(label.wish);
         omitExcess();
         const std::vector<Traveler> travelers = spacedRoutes();
         countOmitted(travelers);
         for (GraphMessage& message : traffic_.messages) {
             if (traffic_.messages.size() > maxTrails) message.hasTrail = false;
+            if (message.lostAt) continue;
             // The label goes with the message that travels longest.
             const GraphMessage*& carrier = labelCarriers_[labelKey(message)];
             if (!carrier || (message.due > carrier->due && !message.sharesLabelAtReceiver))
@@ -182,26 +192,20 @@ private:
         return {message.from, message.sent, message.state, message.label.text};
     }
 
-    void keepInGroup(LabelWish& wish) const {
-        for (const NodeGraph::Group& group : graph_.groups) {
-            if (!contains(group.box, wish.anchors.front())) continue;
-            std::erase_if(wish.spots, [&](Point spot) {
-                return !contains(grown(group.box, partitionGap / 2),
-                                 around(wish.anchors.front() + spot, wish.size));
-            });
-        }
-    }
-
     // Labels avoid the zigzag, and the badges that it would push them onto, unless one of them
     // would then have no place.
     void keepLabelsOffPartition(const LabelRules& rules) {
         constexpr double badgeReach = 6;
-        if (graph_.groups.empty() || traffic_.messages.size() > maxMessageLabels) return;
+        constexpr double zigzagReach = 6;
+        if (!graph_.borders || graph_.borders->empty() ||
+            traffic_.messages.size() > maxMessageLabels)
+            return;
         KeepClear strict = clear_;
-        for (const Mark& mark : figure_.marks)
-            if (mark.id.kind() == "partition") strict.rects.push_back(boundsOf(mark));
         for (auto& disc : strict.discs)
             disc.radius += badgeReach;
+        for (const Polyline& line : *graph_.borders)
+            for (const Point point : line)
+                strict.discs.push_back({point, zigzagReach});
         Figure trial;
         addLabels(trial, traffic_.labels, strict, rules);
         const auto hasText = [](const Label& label) { return !label.wish.spots.empty(); };
@@ -293,7 +297,8 @@ private:
             keepTrailFree(mark, along);
             addLabel(message, mark, message.label, along);
         } else {
-            std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
+            std::erase_if(mark.parts,
+                          [](const Part& one) { return one.key == "trail" || one.key == "value"; });
             // It slides under its receiver, so a still picture does not show it as in flight.
             mark.place = graph_.nodes[message.to].center;
             mark.layer = Layer::links;
@@ -331,15 +336,24 @@ private:
         const bool isBlocked = graph_.isSeparated(message.from, message.to) ||
                                graph_.isCut(message.from, message.to) ||
                                !graph_.nodes[message.to].machine.up;
-        const bool hasTraveled = message.sent < figure_.time && message.sent < message.due;
+        const drawing::Time end = message.lostAt.value_or(figure_.time);
+        const bool hasTraveled = message.sent < end && message.sent < message.due;
         const Point place = isBlocked     ? route.to
-                            : hasTraveled ? placeAt(route, figure_.time)
+                            : hasTraveled ? placeAt(route, end)
                                           : between(route.from, route.to, 0.6);
-        Mark mark = lostMark(0, graph_.link(message.from, message.to), place);
+        Point start =
+            offPlate(graph_.nodes[message.from], graph_.link(message.from, message.to).from, place);
+        if (message.lostAt && distance(start, place) > 2 * trailLength)
+            start = place + unit(start - place) * (2 * trailLength);
+        Mark mark = lostMark(0, {start, place}, place);
+        // A rim keeps the cross distinct from a partition's line.
+        mark.parts.insert(mark.parts.end() - 1,
+                          part("rim", Circle{{}, messageRadius - 1}, filled(Ink::ground)));
         mark.id = message.id;
         mark.lit = message.isNew;
         mark.description = message.description;
-        addLabel(message, mark, message.label.empty() ? "lost" : "lost: " + message.label, {});
+        const Phrase text = message.label.empty() ? "lost" : "lost: " + message.label;
+        addLabel(message, mark, message.lostAt ? Phrase() : text, {});
         figure_.marks.push_back(std::move(mark));
     }
 
@@ -352,13 +366,15 @@ private:
         if (!hasText) return;
         label.mark.reveals = message.reveals;
         label.mark.get("words").spoilers = text.spoilers;
-        if (message.ink) label.mark.get("words").style.fill = message.ink;
+        if (message.ink && message.state != MessageState::lost)
+            label.mark.get("words").style.fill = message.ink;
         label.flies = mark.flight.has_value();
         label.rank = label.flies ? message.rank : 0;
         label.wish.close = label.flies ? closeSpots : 0;
         label.wish.ownRadius = messageRadius - 1;
         label.wish.leastGap = label.rank <= 1 ? messageRadius / 2 : messageRadius;
-        label.wish.spots = labelSpots(label.wish.size, messageRadius, along);
+        const double reach = message.chip.ink && label.flies ? message.chip.size().width / 2 : 0;
+        label.wish.spots = labelSpots(label.wish.size, std::max(messageRadius, reach), along);
     }
 
     Figure& figure_;
@@ -368,44 +384,6 @@ private:
     std::map<LabelKey, const GraphMessage*> labelCarriers_;
     std::set<std::pair<std::size_t, std::size_t>> tinted_;
 };
-
-GraphMessage styledMessage(const AnyWorld& world, const MessageView& view,
-                           const MessageStyle& style) {
-    GraphMessage message{
-        {"packet", view.id}, view.from.index, view.to.index, view.sent.count(), view.due.count()};
-    message.label = view.kind;
-    if (style) style(world, view, message);
-    if (message.description.empty()) {
-        const MessageWords details = wordsOf(view, world.setup());
-        message.description = details.sentence();
-        message.tip = details.tip(view.sent, view.due, view.id);
-    }
-    return message;
-}
-
-// The messages that the step lost, or delivered before they were due.
-void addEndedMessages(GraphTraffic& traffic, const Moment& moment, const MessageStyle& style) {
-    std::map<MessageId, GraphMessage> lost;
-    for (const Event& event : *moment.events) {
-        if (const auto id = lostIn(event); id && moment.hasSent(*id)) lost[*id] = messageIn(event);
-    }
-    const Action action =
-        moment.history && moment.step > 0 ? moment.history->actionAt(moment.step) : Action();
-    const auto due = moment.before->next();
-    const bool isEarly = action.verb == lockstep::Verb::deliver && due &&
-                         (due->action != action || due->time > moment.time);
-    if (lost.empty() && !isEarly) return;
-    moment.before->visitMessages([&](const MessageView& view) {
-        if (lost.contains(view.id)) {
-            lost[view.id] = styledMessage(*moment.before, view, style);
-        } else if (isEarly && view.id == action.n) {
-            traffic.messages.push_back(styledMessage(*moment.before, view, style));
-            traffic.messages.back().state = MessageState::delivered;
-        }
-    });
-    for (auto& [id, message] : lost)
-        traffic.messages.push_back(asLost(id, std::move(message)));
-}
 
 }  // namespace
 
@@ -424,38 +402,16 @@ void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omit
 
 Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message) {
     Flight link = graph.link(message.from, message.to);
-    if (graph.isSeparated(message.from, message.to))
-        return linkToPartition(graph, message.from, link);
-    if (graph.isCut(message.from, message.to)) link.to = graph.cutPoint(message.from, message.to);
+    if (graph.isSeparated(message.from, message.to)) {
+        if (!graph.groups.empty()) return linkToPartition(graph, message.from, link);
+        constexpr double minLength = 8;  // so that the message is seen to move
+        const auto crossing = graph.borders ? firstCrossing(link, *graph.borders) : std::nullopt;
+        const double least = std::min(1.0, minLength / std::max(1.0, distance(link.from, link.to)));
+        link.to = between(link.from, link.to, std::max(least, crossing.value_or(0.5)));
+    } else if (graph.isCut(message.from, message.to)) {
+        link.to = graph.cutPoint(message.from, message.to);
+    }
     return link;
-}
-
-GraphMessage messageIn(const Event& loss) {
-    return {{},
-            static_cast<std::size_t>(loss.number("from")),
-            static_cast<std::size_t>(loss.number("to"))};
-}
-
-GraphMessage asLost(MessageId id, GraphMessage message) {
-    message.id = {"lost", id};
-    message.state = MessageState::lost;
-    message.isNew = true;
-    message.description = "Message " + std::to_string(id) + " was lost.";
-    return message;
-}
-
-GraphTraffic trafficOf(const Moment& moment, const MessageStyle& style) {
-    GraphTraffic traffic;
-    traffic.latencies = moment.after->overrides();
-    const auto next = moment.after->next();
-    traffic.until = std::max(moment.time, next ? next->time : moment.time).count();
-    if (moment.before && moment.events) addEndedMessages(traffic, moment, style);
-    moment.after->visitMessages([&](const MessageView& view) {
-        if (!moment.hasSent(view.id)) return;
-        traffic.messages.push_back(styledMessage(*moment.after, view, style));
-        traffic.messages.back().isNew = moment.before && view.id > moment.before->messagesSent();
-    });
-    return traffic;
 }
 
 Label labelBeside(const NodeGraph::Node& node, const std::string& text) {

@@ -4,19 +4,23 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <set>
 
+#include "base/stable_sort.h"
 #include "drawing/bounds.h"
 #include "drawing/transform.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
+#include "figures/kit/partition_line.h"
 #include "figures/panel.h"
 
 namespace lockstep::figures {
 namespace {
 
 constexpr double cutRadius = 8;
+constexpr std::size_t maxLetteredNodes = 16;
 constexpr std::size_t maxLinkedNodes = 64;  // no link beyond these can be cut
 
 void addCutCross(Mark& mark, Point at) {
@@ -30,8 +34,7 @@ public:
     GraphPainter(Figure& figure, const NodeGraph& graph) : figure_(figure), graph_(graph) {
         clear_.bounds = grown(graph.area, 4);
         constexpr std::size_t maxRouted = 12;
-        const std::size_t count =
-            graph.groups.empty() || graph.isFrame ? 0 : std::min(graph.nodes.size(), maxRouted);
+        const std::size_t count = graph.isFrame ? 0 : std::min(graph.nodes.size(), maxRouted);
         for (std::size_t from = 0; from < count; ++from)
             for (std::size_t to = 0; to < count; ++to)
                 if (graph.isSeparated(from, to))
@@ -58,8 +61,11 @@ public:
             addDivider(i);
         for (std::size_t i = 0; i < graph_.groups.size(); ++i)
             addGroupTitle(figure_.marks[firstBox + i], graph_.groups[i]);
-        if (!graph_.isFrame) addLatencies(traffic.latencies);
-        if (!graph_.isFrame) return addGraphTraffic(figure_, graph_, std::move(traffic), clear_);
+        if (!graph_.isFrame) {
+            addBorders();
+            addLatencies(traffic.latencies);
+            return addGraphTraffic(figure_, graph_, std::move(traffic), clear_);
+        }
         // Still labels have no plate, so a partition's line would strike them through.
         KeepClear withDividers = clear_;
         const std::size_t firstArrow = figure_.marks.size();
@@ -191,7 +197,6 @@ private:
     void addDivider(std::size_t index) {
         const auto [from, to] = dividerEnds(index);
         addZigzag(addMark(figure_, {"partition", index}, Role::decoration, Layer::links), from, to);
-        if (index == 1 && !graph_.isFrame) addPartitionName();
     }
 
     void addPartitionName() {
@@ -201,12 +206,64 @@ private:
         for (int offset = 12; offset < distance(from, to); offset += 8)
             spots.push_back(from + unit(to - from) * offset);
         // In a small frame, the top is needed for the titles.
-        if (graph_.isFrame) std::reverse(spots.begin(), spots.end());
+        std::reverse(spots.begin(), spots.end());
         if (const auto spot = reserve(pill, std::move(spots))) {
             addPill(addMark(figure_, "partition", Role::note, Layer::labels, *spot,
                             "No messages cross the network partition."),
                     "name", "partition", {});
         }
+    }
+
+    void addBorders() {
+        if (!graph_.borders || graph_.borders->empty()) return;
+        addPartitionLine(figure_, *graph_.borders);
+        std::vector<const NodeGraph::Node*> nodes;
+        std::vector<SideMember> members;
+        for (const NodeGraph::Node& node : graph_.nodes) {
+            if (node.isShared) continue;
+            nodes.push_back(&node);
+            members.push_back({node.label, node.machine.group, node.center});
+        }
+        const std::vector<std::size_t> sides = addSideMarks(figure_, members);
+        if (nodes.size() <= maxLetteredNodes && areGroupsInterleaved(graph_)) {
+            for (std::size_t i = 0; i < nodes.size(); ++i)
+                addLetter(*nodes[i], sides[i]);
+        }
+        // The name goes on the line, above or below the messages, and away from a callout at the
+        // side.
+        std::vector<Point> spots;
+        for (const Polyline& line : *graph_.borders)
+            spots.insert(spots.end(), line.begin(), line.end());
+        const auto rank = [middle = graph_.area.center()](Point spot) {
+            return std::round(std::abs(spot.x - middle.x) - std::abs(spot.y - middle.y));
+        };
+        stableSort(spots, [&](Point a, Point b) { return rank(a) < rank(b); });
+        const Rect pill = grown(around({}, pillSize("partition")), 2);
+        if (const auto spot = reserve({pill.width, pill.height}, std::move(spots)))
+            addPartitionLabel(figure_, *spot);
+    }
+
+    void addLetter(const NodeGraph::Node& node, std::size_t side) {
+        constexpr int turn = 15;
+        constexpr int upperLeft = 300;
+        const Rect card = grown(node.plate, 3);
+        std::vector<Point> spots;
+        for (const double gap : {14.0, 24.0, 40.0}) {
+            for (int degrees = upperLeft; degrees < upperLeft + 360; degrees += turn) {
+                Point spot = onCircle({}, node.radius + gap, degrees);
+                while (contains(card, Point()) && overlap(card, around(spot, sideLetterSize)))
+                    spot = spot + unit(spot);
+                spots.push_back(node.center + spot);
+            }
+        }
+        const auto isAcross = [&](Point spot) {
+            return firstCrossing({node.center, spot}, *graph_.borders).has_value();
+        };
+        std::erase_if(spots, isAcross);
+        const auto spot = placeLabels({{sideLetterSize, {Point()}, spots}}, clear_).front();
+        if (!spot) return;
+        addSideLetter(figure_, node, side, spot->first);
+        clear_.rects.push_back(around(spot->first, sideLetterSize));
     }
 
     void addLink(std::size_t a, std::size_t b) {
@@ -332,8 +389,9 @@ Point NodeGraph::cutPoint(std::size_t a, std::size_t b) const {
                                               : 0.32);
 }
 
-void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
+void drawGraph(Figure& figure, NodeGraph& graph, GraphTraffic traffic,
                FunctionRef<void()> drawNodes) {
+    if (!graph.isFrame && !graph.borders) graph.borders = partitionBorders(graph);
     const auto first = std::ssize(figure.marks);
     GraphPainter(figure, graph).draw(std::move(traffic), drawNodes);
     if (graph.scale >= 1) return;
@@ -353,8 +411,7 @@ void addTimerBadge(Mark& mark, double radius, const Countdown& countdown, Ink in
 
 void addSideBox(Figure& figure, std::size_t index, const Rect& box,
                 const std::vector<std::string>& members) {
-    const std::string letter =
-        index < 26 ? std::string(1, static_cast<char>('A' + index)) : std::to_string(index + 1);
+    const std::string letter = sideName(index);
     Mark& mark =
         addMark(figure, {"side", letter}, Role::decoration, Layer::backdrop, {},
                 fmt::format("Side {} of the partition: {}.", letter, text::join(members, " ")));
@@ -383,10 +440,11 @@ void addCutIcon(Mark& mark) {
 void addLostIcon(Mark& mark) { mark.parts = lostMark(0, {{-36, 0}, {}}, {}).parts; }
 
 void addSideIcon(Mark& mark) {
-    const Style box = outlined(Ink::panel, Ink::line, 1.2);
-    mark.add("left", Box{{-36, -17, 26, 34}, 6}, box);
-    mark.add("right", Box{{10, -17, 26, 34}, 6}, box);
+    const Style node = outlined(Ink::follower.soft(), Ink::follower, 1.3);
+    mark.add("left", Circle{{-23, 0}, 10}, node);
+    mark.add("right", Circle{{23, 0}, 10}, node);
     addZigzag(mark, {0, -17}, {0, 17});
+    mark.get("line").style = stroked(Ink::no, 2);
 }
 
 }  // namespace lockstep::figures

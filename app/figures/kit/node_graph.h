@@ -14,6 +14,7 @@ namespace lockstep::figures {
 
 enum class GraphShape : std::uint8_t { ring, rows, columns };
 enum class LinkKind : std::uint8_t { none, plain, strong };
+using Polyline = std::vector<Point>;
 
 struct NodeGraph {
     struct Node {
@@ -28,9 +29,9 @@ struct NodeGraph {
         Rect extent = {};
         Rect plate = {};
         int tier = 0;           // its row or column
-        bool isCounted = true;  // in its group's title, "2 of 5"
+        bool isCounted = true;  // in a frame's title for its group, "2 of 5"
         Point center = {};
-        // Along its tier while there is no partition, from 0 to 1. By default, evenly spaced.
+        // Along its tier, from 0 to 1. By default and in a group's box, evenly spaced.
         std::optional<double> position = {};
         bool isShared = false;  // reachable from every partition group; add it after the layout
     };
@@ -56,15 +57,18 @@ struct NodeGraph {
     bool hidesIdleLinks = false;
     std::vector<ItemId> pointed = {};
     // See Needs. A frame has an arrow for each message, and only the links that are cut or that
-    // `linkKind` asks for. A blank frame has no messages or labels.
+    // `linkKind` asks for. A blank frame has no messages or labels. Set `isFrame` before the
+    // layout: a frame puts each partition group in a box, and a live graph never moves a node.
     bool isFrame = false;
     bool isBlank = false;
 
     // Set by the layout. If the nodes do not fit, it enlarges `area`, and drawGraph() scales the
     // result back down.
-    std::vector<Group> groups = {};  // empty without a partition
+    std::vector<Group> groups = {};  // only in a frame with a partition
     bool areGroupsStacked = false;
     double scale = 1;
+    // Where a live graph's partition runs. Set by drawGraph(), unless the topic has set it.
+    std::optional<std::vector<Polyline>> borders = {};
 
     bool isCut(std::size_t from, std::size_t to) const;
     bool isSeparated(std::size_t a, std::size_t b) const;
@@ -97,17 +101,17 @@ NodeGraph graphOf(const World& world, const Rect& area, double radius) {
     return graph;
 }
 
-// Places the nodes in the graph's shape, with each partition group in a box of its own.
+// Places the nodes in the graph's shape.
 void layOut(NodeGraph& graph);
 // The same, but only if the nodes fit with the preferred spacing.
 bool tryLayOut(NodeGraph& graph);
 // The narrowest area in which they do. It is higher than requested if it would be very wide.
 Size smallestArea(NodeGraph graph, double height);
-// For nodes that the topic has placed: moves them only if there is a partition. Nodes in rows keep
-// their height, and nodes in columns their horizontal position.
+// For nodes that the topic has placed: moves them only in a frame with a partition. Nodes in rows
+// keep their height, and nodes in columns their horizontal position.
 void separateGroups(NodeGraph& graph);
 // For a topic that arranges each group itself: returns boxes side by side, in proportion to their
-// minimum widths. Without a partition, one group has the whole area.
+// minimum widths. Live, or without a partition, one group has the whole area.
 std::vector<NodeGraph::Group> divideArea(NodeGraph& graph,
                                          FunctionRef<double(const NodeGraph::Group&)> minWidth);
 
@@ -145,10 +149,11 @@ struct GraphMessage {
     std::string_view reveals = {};  // while this fact is hidden, it is a dot without a label
     std::optional<drawing::Shape> head = {};  // replaces the shape of its look
     bool hasTrail = true;
-    ValueChip chip = {};     // what it carries; only a TierGraph draws it
+    ValueChip chip = {};     // what it carries; a frame does not draw it
     Phrase briefLabel = {};  // for frames, which draw no chips
     // Replies that converge on one node have one label, like a broadcast.
     bool sharesLabelAtReceiver = false;
+    std::optional<drawing::Time> lostAt = {};  // if an earlier step lost it
 };
 
 // The sender and receiver of a message that was lost as it was sent, which only its event records.
@@ -168,9 +173,11 @@ struct GraphTraffic {
 // world that holds each message, and may change its defaults.
 using MessageStyle = std::function<void(const AnyWorld&, const MessageView&, GraphMessage&)>;
 GraphTraffic trafficOf(const Moment& moment, const MessageStyle& style = {});
+// The same for a live graph, in which the cross of a lost message stays for a few more steps.
+GraphTraffic liveTrafficOf(const Moment& moment, const MessageStyle& style = {});
 
 // `drawNodes` adds the nodes' marks at their centers. Labels keep clear of whatever it draws.
-void drawGraph(Figure& figure, const NodeGraph& graph, GraphTraffic traffic,
+void drawGraph(Figure& figure, NodeGraph& graph, GraphTraffic traffic,
                FunctionRef<void()> drawNodes);
 
 // A small timer on the rim of a node whose own outline cannot show the time left.

@@ -9,6 +9,7 @@
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/message_spacing.h"
+#include "figures/kit/partition_line.h"
 #include "figures/kit/ring_face.h"
 #include "figures/kit/ring_scale.h"
 
@@ -47,6 +48,7 @@ public:
         Mark& circle = addMark(figure, "ring", Role::decoration, Layer::backdrop);
         circle.add("orbit", Arc{center, radius}, stroked(Ink::line, 1.4));
         ring_.graph.linkKind = [](std::size_t, std::size_t) { return LinkKind::none; };
+        ring_.graph.borders.emplace();  // see addSides()
         drawGraph(figure, ring_.graph, {}, [&] {
             for (std::size_t i = 0; i < ring_.nodes.size(); ++i)
                 addRingNode(figure, i);
@@ -166,17 +168,12 @@ private:
             const NodeGraph::Node& node = ring_.graph.nodes[i];
             const auto side =
                 static_cast<unsigned>(std::distance(sides.begin(), sides.find(node.machine.group)));
-            const std::string name = side < 26 ? std::string(1, static_cast<char>('A' + side))
-                                               : std::to_string(side + 1);
-            Mark& mark = addMark(figure, {"side-of", node.name}, Role::note, Layer::table,
-                                 onCircle(node.center, -nodeRadius_ - 6, degreesOf(i)),
-                                 node.label + " is on side " + name + " of the partition.");
-            mark.add("box", Box{around({}, {14, 14}), 3},
-                     outlined(Ink::series(side).soft(), Ink::series(side), 1));
-            mark.label("letter", name, {}, size::small, Weight::bold, Ink::text);
-            clear.discs.push_back({mark.place, 8});
+            const Point place = onCircle(node.center, -nodeRadius_ - 6, degreesOf(i));
+            addSideLetter(figure, node, side, place);
+            clear.discs.push_back({place, 8});
             // Dropping another node here moves it to this side.
-            addMark(figure, {"side", name, i}, Role::decoration, Layer::backdrop, node.center)
+            addMark(figure, {"side", sideName(side), i}, Role::decoration, Layer::backdrop,
+                    node.center)
                 .add("halo", Circle{{}, 1.25 * nodeRadius_}, filled(Ink::series(side).soft()));
         }
         const Point where = clear.bounds.corner() + Point{32, 10};

@@ -178,10 +178,12 @@ struct Sequence {
         return !still || earlierEvents > 0 || unlistedMessages > 0 || !cut.empty();
     }
     void addLane(SequenceLane lane);
-    // Moves the lanes of each partition group together. Each lane must be a server.
-    void groupLanes(const auto& cluster) {
+    // Gives each lane its partition group, and in a frame moves the lanes of a group together. Each
+    // lane must be a server.
+    void groupLanes(const auto& cluster, bool isFrame) {
         for (const std::size_t row : rows)
             lanes[row].group = cluster.machines[row].group;
+        if (!isFrame) return;
         stableSort(rows, [&](auto a, auto b) { return lanes[a].group < lanes[b].group; });
         for (SequenceEvent& event : events)
             if (event.kind == SequenceEvent::Kind::global) event.lane = rows.front();

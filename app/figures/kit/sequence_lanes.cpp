@@ -43,7 +43,8 @@ SequenceLayout layOutLanes(const Sequence& sequence, Size space, double scale) {
         notes = std::max(notes, sizeOfLines(lane.notes).width);
         card = std::max(card, sizeOfLines(layout.fitted(lane.card)).width);
     }
-    const bool isGrouped = !sequence.rows.empty() && sequence.lanes[sequence.rows.back()].group > 0;
+    const bool isGrouped =
+        sequence.still && !sequence.rows.empty() && sequence.lanes[sequence.rows.back()].group > 0;
     const double radius =
         std::min(sequence.headRadius, layout.pitch / 2 - (notes > 0 || isGrouped ? 7 : 3));
     const bool namesFit = radius >= 11 && name * size::small <= 2 * radius - 7;

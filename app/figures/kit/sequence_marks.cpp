@@ -79,8 +79,15 @@ private:
         const auto& rows = sequence_.rows;
         const double reach =
             std::min(layout_.pitch / 2 - 5, std::max(14.0, layout_.headRadius + 6));
-        std::size_t side = 0;
-        for (std::size_t first = 0, end = 0; first < rows.size(); first = end, ++side) {
+        std::vector<int> groups;  // of each box
+        for (const std::size_t row : rows)
+            if (groups.empty() || groups.back() != sequence_.lanes[row].group)
+                groups.push_back(sequence_.lanes[row].group);
+        std::vector<int> sides;
+        for (const int group : groups)
+            if (std::count(sides.begin(), sides.end(), group) == 0) sides.push_back(group);
+        std::size_t box = 0;
+        for (std::size_t first = 0, end = 0; first < rows.size(); first = end, ++box) {
             std::vector<std::string> members;
             const int group = sequence_.lanes[rows[first]].group;
             for (; end < rows.size() && sequence_.lanes[rows[end]].group == group; ++end)
@@ -88,10 +95,20 @@ private:
             if (members.size() == rows.size()) return;
             const double top = layout_.laneY[rows[first]];
             const double height = layout_.laneY[rows[end - 1]] - top + 2 * reach;
+            const auto side = static_cast<std::size_t>(
+                std::find(sides.begin(), sides.end(), group) - sides.begin());
             addSideBox(figure_, side, {-3, top - reach, layout_.left + 6, height}, members);
-            if (side == 0) continue;
+            // The lanes of a side need not be neighbors, so its boxes share a color.
+            if (sides.size() < groups.size()) {
+                Mark& mark = figure_.marks.back();
+                if (side != box) mark.id = {"side", mark.id.name(), box};
+                const Ink ink = Ink::series(static_cast<unsigned>(side));
+                mark.get("box").style =
+                    outlined(ink.soft(), ink, 1.2, side % 2 == 0 ? Dash::solid : Dash::dotted);
+            }
+            if (box == 0) continue;
             addZigzag(
-                addMark(figure_, {"partition", side}, Role::note, Layer::links,
+                addMark(figure_, {"partition", box}, Role::note, Layer::links,
                         {0, top - layout_.pitch / 2}, "No messages cross the network partition."),
                 {}, {layout_.left, 0});
         }

@@ -19,23 +19,16 @@ constexpr double laneClearance = 17;
 constexpr double tokenClearance = 10;
 constexpr double lineClearance = 2;
 
-// While the role's word would give away a stale leader, it is an ordinary one.
-Phrase captionOf(const ServerGraph::Server& server, std::string_view roleFact) {
-    if (!server.caption.empty()) return server.caption;
-    return revealing(server.staleFact, server.staleFact.empty() ? "" : "stale ") +
-           revealing(roleFact, server.role.word);
-}
-
 class CaptionPlacer {
 public:
     CaptionPlacer(Figure& figure, const ServerGraph& servers, const NodeGraph& graph)
         : figure_(figure), servers_(servers), graph_(graph) {
-        constexpr Size titleSize{92, 14};
-        for (const NodeGraph::Group& group : graph.groups) {
-            const double x = graph.areGroupsStacked ? group.box.right() - titleSize.width / 2 - 6
-                                                    : group.box.center().x;
-            titles_.push_back(around({x, group.box.y + 13}, titleSize));
-        }
+        for (const NodeGraph::Node& node : graph.nodes)
+            if (!node.plate.isEmpty()) taken_.push_back(moved(node.plate, node.center));
+        constexpr double zigzagWidth = 6;
+        for (const Polyline& line : graph.borders.value_or(std::vector<Polyline>()))
+            for (const Point point : line)
+                taken_.push_back(around(point, {zigzagWidth, zigzagWidth}));
         constexpr double headStart = 14;  // messages keep this far from both ends
         constexpr std::size_t maxAvoided = 12;
         for (std::size_t a = 0; a < std::min(graph.nodes.size(), maxAvoided); ++a) {
@@ -52,16 +45,19 @@ public:
         }
     }
 
-    void add(std::size_t index, const Quorum* quorum, bool hasLongLabel) {
+    void add(std::size_t index, const Quorum* quorum, ServerCaption caption) {
         const ServerGraph::Server& server = servers_.servers[index];
         std::vector<Phrase> lines;
-        if (hasLongLabel) lines.emplace_back(graph_.nodes[index].label);
-        lines.push_back(captionOf(server, servers_.roleFact));
+        if (caption.hasLabel) lines.emplace_back(graph_.nodes[index].label);
+        if (caption.hasRole) lines.push_back(captionOf(server, servers_.roleFact));
         lines.insert(lines.end(), server.remarks.begin(), server.remarks.end());
         // The shape says the same as the role's word, so that word is the first to go.
         std::vector<Phrase> needed = lines;
-        if (server.caption.empty() && server.staleFact.empty())
-            needed.erase(needed.begin() + (hasLongLabel ? 1 : 0));
+        if (caption.hasRole && server.caption.empty())
+            needed.erase(needed.begin() + (caption.hasLabel ? 1 : 0));
+        if (lines.empty() && !quorum) return;
+        for (const double clearance : {laneClearance, tokenClearance})
+            if (tryAdd(index, lines, quorum, TallyForm::full, clearance)) return;
         for (const double clearance : {laneClearance, tokenClearance, lineClearance, -1.0}) {
             for (const TallyForm form :
                  {TallyForm::full, TallyForm::brief, TallyForm::withoutDots}) {
@@ -82,7 +78,7 @@ private:
     std::vector<Point> directionsFrom(std::size_t index) const {
         constexpr int pitch = 15;
         const Point outward =
-            unit(graph_.nodes[index].center - graph_.boxOf(index).center() + Point{0.01, 0.5});
+            unit(graph_.nodes[index].center - graph_.area.center() + Point{0.01, 0.5});
         std::vector<std::pair<double, Point>> ranked;
         for (int degrees = 0; degrees < 360; degrees += pitch) {
             const Point way = onCircle({}, 1, degrees);
@@ -97,7 +93,7 @@ private:
     }
 
     // A negative clearance ignores the links.
-    bool isFree(const Rect& rect, std::size_t index, double clearance) const {
+    bool isFree(const Rect& rect, double clearance) const {
         const auto isNear = [&](const NodeGraph::Node& node) {
             return distanceToRect(node.center, rect) < node.radius + 2;
         };
@@ -105,17 +101,15 @@ private:
         const auto isCrossed = [&](const Flight& link) {
             return crossingOf(link.from, link.to, grown(rect, clearance)).has_value();
         };
-        return contains(grown(graph_.boxOf(index), graph_.groups.empty() ? 3 : -1), rect) &&
+        return contains(grown(graph_.area, 3), rect) &&
                std::none_of(graph_.nodes.begin(), graph_.nodes.end(), isNear) &&
                std::none_of(taken_.begin(), taken_.end(), isCovered) &&
-               (clearance < laneClearance ||
-                std::none_of(titles_.begin(), titles_.end(), isCovered)) &&
                (clearance < 0 || std::none_of(links_.begin(), links_.end(), isCrossed));
     }
 
     std::optional<Rect> findSpot(std::size_t index, Size size, double clearance) const {
         const NodeGraph::Node& node = graph_.nodes[index];
-        const double gap = node.radius + 3;
+        const double gap = node.radius + (node.plate.isEmpty() ? 3 : 8);
         // An exact fit must not depend on rounding, which differs between compilers.
         constexpr double slack = 1e-6;
         for (const Point way : directionsFrom(index)) {
@@ -124,7 +118,7 @@ private:
                    gap - slack)
                 reach += 1;
             const Rect rect = around(node.center + way * reach, size);
-            if (isFree(rect, index, clearance)) return rect;
+            if (isFree(rect, clearance)) return rect;
         }
         return std::nullopt;
     }
@@ -140,10 +134,10 @@ private:
         if (!spot) return false;
         taken_.push_back(*spot);
         if (clearance < 0) {  // a link may pass under it
-            Mark& plate =
-                addMark(figure_, {"caption-plate", index}, Role::decoration, Layer::nodes);
-            plate.add("plate", Box{*spot, 4},
-                      filled(graph_.groups.empty() ? Ink::ground : Ink::panel));
+            const std::string& name = graph_.nodes[index].name;
+            const ItemId id = lines.empty() ? quorum->id : ItemId("status", name);
+            addMark(figure_, id.child("plate"), Role::decoration, Layer::nodes)
+                .add("plate", Box{*spot, 4}, filled(Ink::ground));
         }
         if (quorum)
             addTally(figure_, *quorum, graph_,
@@ -161,7 +155,7 @@ private:
         const bool isPlain = own == Ink::follower && server.caption.empty();
         for (std::size_t i = 0; i < lines.size(); ++i) {
             const bool isRole = lines[i] == captionOf(server, servers_.roleFact);
-            const bool isColored = isRole && own != Ink::follower && server.staleFact.empty();
+            const bool isColored = isRole && own != Ink::follower;
             mark.label(isRole ? "role" : "remark" + std::to_string(i), lines[i],
                        {0, captionPitch * static_cast<double>(i)}, size::small,
                        isPlain ? Weight::medium : Weight::semibold,
@@ -176,14 +170,18 @@ private:
     const ServerGraph& servers_;
     const NodeGraph& graph_;
     std::vector<Flight> links_;
-    std::vector<Rect> titles_;  // where the groups of a partition would like theirs
     std::vector<Rect> taken_;
 };
 
 }  // namespace
 
+Phrase captionOf(const ServerGraph::Server& server, std::string_view roleFact) {
+    return server.caption.empty() ? revealing(roleFact, server.role.word) : server.caption;
+}
+
 void addServerCaptions(Figure& figure, const ServerGraph& servers, const NodeGraph& graph,
-                       const std::vector<Quorum>& quorums, const std::vector<bool>& longLabels) {
+                       const std::vector<Quorum>& quorums,
+                       const std::vector<ServerCaption>& captions) {
     CaptionPlacer placer(figure, servers, graph);
     // The servers that count choose their places first.
     for (const bool counts : {true, false}) {
@@ -192,7 +190,7 @@ void addServerCaptions(Figure& figure, const ServerGraph& servers, const NodeGra
                 return one.counter == i && !one.counts.empty();
             });
             if (counts == (tally != quorums.end()))
-                placer.add(i, counts ? &*tally : nullptr, longLabels[i]);
+                placer.add(i, counts ? &*tally : nullptr, captions[i]);
         }
     }
 }

@@ -69,6 +69,10 @@ Label quorumTitle(const Quorum& quorum, const NodeGraph& graph) {
 
 }  // namespace
 
+Phrase towardGoal(const Phrase& count, int needed, std::string_view neededFact) {
+    return count + revealing(neededFact, ", needs " + std::to_string(needed));
+}
+
 std::vector<Label> addQuorumMembers(Figure& figure, const NodeGraph& graph,
                                     const std::vector<Quorum>& quorums) {
     std::vector<Label> titles;
@@ -164,9 +168,16 @@ void addTally(Figure& figure, const Quorum& quorum, const NodeGraph& graph, cons
                          around({0, y}, {area.width, tallyDotsHeight}), group);
             y += tallyLine;
         }
-        mark.label(key + "count", tallyText(quorum, count, form), {0, y}, size::small,
-                   isDecisive ? Weight::bold : Weight::semibold,
-                   isDecisive ? quorum.ink : Ink::text);
+        const auto write = [&](const std::string& name, Ink ink) -> Part& {
+            return mark.label(key + name, tallyText(quorum, count, form), {0, y}, size::small,
+                              isDecisive ? Weight::bold : Weight::semibold, ink);
+        };
+        if (quorum.isOutOfReach) {
+            write("count", Ink::no).reveals = quorum.neededFact;
+            write("plain-count", Ink::text).standsInFor = quorum.neededFact;
+        } else {
+            write("count", isDecisive ? quorum.ink : Ink::text);
+        }
         y += tallyLine;
     }
     figure.marks.push_back(std::move(mark));

@@ -21,7 +21,7 @@ struct Quorum {
     struct Count {
         std::vector<std::size_t> voters;
         int needed = 0;
-        Phrase text = {};   // "2 of 5 votes"
+        Phrase text = {};   // "2 votes, needs 3"
         Phrase brief = {};  // where that does not fit; by default, the quorum's
     };
 
@@ -33,7 +33,7 @@ struct Quorum {
     std::vector<std::size_t> refusers = {};
     std::optional<std::size_t> counter = {};  // the node that counts
     std::vector<Count> counts = {};
-    Phrase brief = {};        // where the tally has no room: "2 of 5"
+    Phrase brief = {};        // where the tally has no room: "2, needs 3"
     Phrase title = {};        // of a lasting quorum
     const char* legend = "";  // explains the marks in a still figure
     Phrase description = {};
@@ -41,7 +41,11 @@ struct Quorum {
     std::string_view reveals = {};
     std::string_view membersFact = {};
     std::string_view neededFact = {};
+    bool isOutOfReach = false;  // the count is red, unless `neededFact` is hidden
 };
+
+// A count toward a goal: "2 votes, needs 3". The goal is left out while `neededFact` is hidden.
+Phrase towardGoal(const Phrase& count, int needed, std::string_view neededFact = {});
 
 // Marks the members of each quorum. Returns the titles, which drawGraph() places.
 std::vector<Label> addQuorumMembers(Figure& figure, const NodeGraph& graph,

@@ -1,54 +1,70 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live rendering as a whole, and its partition.
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "figures/kit/add_button.h"
 #include "figures/kit/hiding.h"
+#include "figures/kit/obstacles.h"
+#include "figures/kit/partition_line.h"
 #include "figures/kit/tier_graph_layout.h"
 
 namespace lockstep::figures {
 namespace {
 
-void addTierPartition(Figure& figure, const TierGraph& graph, const TierLayout& layout) {
-    for (std::size_t band = 0; band < layout.bands.size(); ++band) {
-        const Rect& box = layout.bands[band];
-        std::vector<std::string> members;
-        for (std::size_t i = 0; i < layout.rows.size(); ++i)
-            if (layout.rows[i].band == band) members.push_back(graph.voters()[i].label);
-        const std::string title = fmt::format("{} of {}", members.size(),
-                                              text::count(layout.rows.size(), graph.tiers[1].role));
-        for (const TierLayout::Outer& outer : layout.outer)
-            if (outer.band == band) members.push_back(outer.node->label);
-        addSideBox(figure, band, box, members);
-        if (layout.rows.size() > 2) {
-            // In a corner, because the headings and the quorums are above and below the rows.
-            const double y =
-                band == 0 ? box.bottom() - blockedLaneHeight / 2 : box.y + blockedLaneHeight / 2;
-            const bool fits = box.x + 8 + textWidth(title, size::small, Weight::semibold) <
-                              layout.sides[0].laneEnd;
-            figure.marks.back().label("title", fits ? title : title.substr(0, title.rfind(' ')),
-                                      {box.x + 8, y}, size::small, Weight::semibold, Ink::muted,
-                                      Anchor::start);
+// The line crosses the lanes that the partition closes, and runs between the rows that it
+// separates.
+std::vector<Polyline> tierBorders(const TierGraph& graph, const TierLayout& layout) {
+    std::vector<Polyline> lines;
+    const auto middleOf = [&](std::size_t side) {
+        return (layout.sides.at(side).laneStart + layout.sides.at(side).laneEnd) / 2;
+    };
+    const Point half{0, layout.rowPitch / 2};
+    for (std::size_t row = 0; row < layout.rows.size(); ++row) {
+        const double y = layout.rows[row].y;
+        for (const std::size_t side : {0U, 1U}) {
+            const Point cut{middleOf(side), y};
+            if (isLaneCutOff(graph, layout, side, row)) lines.push_back({cut - half, cut + half});
         }
-        if (band == 0) continue;
-        const double y = box.y - partitionGap / 2;
-        addZigzag(addMark(figure, {"partition", band}, Role::decoration, Layer::links), {box.x, y},
-                  {box.right(), y});
-        if (band > 1) continue;
-        // The names of quorums are below the last row, and may reach the middle of the gap.
-        double lastRow = 0;
-        for (const auto& row : layout.rows)
-            lastRow = std::max(lastRow, row.y);
-        const double reach =
-            std::max(layout.voterSize.height / 2, layout.laneOffset) + 3 * tierLineHeight;
-        const bool isCovered = !graph.fills.empty() && y > lastRow && y < lastRow + reach;
-        const double x = isCovered ? box.x + pillSize("partition").width / 2 : layout.middle;
-        addPill(addMark(figure, "partition", Role::note, Layer::labels, {x, y},
-                        "No messages cross the network partition."),
-                "name", "partition", {});
+        // A lane that stays open for another node is cut only where this one's messages end.
+        for (const TierLayout::Outer& outer : layout.outer) {
+            const Point cut = layout.lossPoint(outer, row);
+            if (graph.isSeparated(*outer.node, graph.voters()[row]) &&
+                !isLaneCutOff(graph, layout, outer.side, row))
+                lines.push_back({cut - half * 0.6, cut + half * 0.6});
+        }
+        if (row == 0 || !graph.isSeparated(graph.voters()[row - 1], graph.voters()[row])) continue;
+        const double right = std::min(middleOf(1), layout.area.right());
+        lines.push_back({{middleOf(0), y - half.y}, {right, y - half.y}});
     }
+    return lines;
+}
+
+void addTierPartition(Figure& figure, const TierGraph& graph, const TierLayout& layout) {
+    const std::vector<Polyline> lines = tierBorders(graph, layout);
+    if (lines.empty()) return;
+    addPartitionLine(figure, lines);
+    std::vector<SideMember> members;
+    const auto addMember = [&](const TierGraph::Node& node, Point center) {
+        members.push_back(
+            {node.label, graph.servers.nodes[node.server.index].machine.group, center});
+    };
+    for (std::size_t row = 0; row < layout.rows.size(); ++row)
+        addMember(graph.voters()[row], {layout.middle, layout.rows[row].y});
+    for (const TierLayout::Outer& outer : layout.outer)
+        addMember(*outer.node, outer.center);
+    addSideMarks(figure, members);
+
+    // The name goes below the last row, where no message passes.
+    KeepClear clear{layout.area, {}, restingTextIn(figure)};
+    for (const TierLayout::Outer& outer : layout.outer)
+        clear.discs.push_back({outer.center, layout.radius + 4});
+    LabelWish wish{pillSize("partition"), {Point()}, {}};
+    const double bottom = layout.rows.back().y + layout.rowPitch / 2;
+    for (const Polyline& line : lines)
+        if (line.back().y > layout.rows.back().y)
+            wish.spots.push_back({line.back().x, bottom + wish.size.height / 2});
+    if (const auto spot = placeLabels({wish}, clear).front())
+        addPartitionLabel(figure, spot->first);
 }
 
 GraphTraffic tierTraffic(const TierGraph& graph, const Moment& moment, const Edits* edits) {
@@ -62,6 +78,17 @@ GraphTraffic tierTraffic(const TierGraph& graph, const Moment& moment, const Edi
 }
 
 }  // namespace
+
+bool isLaneCutOff(const TierGraph& graph, const TierLayout& layout, std::size_t side,
+                  std::size_t voter) {
+    bool isCut = false;
+    for (const TierLayout::Outer& outer : layout.outer) {
+        if (outer.side != side) continue;
+        isCut = graph.isSeparated(*outer.node, graph.voters()[voter]);
+        if (!isCut) break;
+    }
+    return isCut;
+}
 
 const TierGraph::Fill* TierGraph::fillOf(std::size_t voter, std::size_t column) const {
     const auto found = std::find_if(fills.rbegin(), fills.rend(), [&](const Fill& fill) {
@@ -77,8 +104,8 @@ Panel tierGraphPanel(const char* name, SharedTierGraph tiers, const Moment& mome
     const Placement placement = tierPlacement(*tiers);
     const auto draw = [graph = std::move(tiers), moment, view](Figure& figure, const Rect& area) {
         const TierLayout layout = layOutTiers(*graph, area);
-        if (layout.bands.size() > 1) addTierPartition(figure, *graph, layout);
         addTierNodes(figure, *graph, layout);
+        if (graph->isPartitioned) addTierPartition(figure, *graph, layout);
         addTierTraffic(figure, *graph, layout, tierTraffic(*graph, moment, view.edits.get()), view);
     };
     return withAddButtonPlace({name, {placement}, draw}, view);

@@ -111,6 +111,9 @@ struct TierGraph {
     const std::vector<Node>& voters() const { return tiers[1].nodes; }
     // The one that is on top, or null.
     const Fill* fillOf(std::size_t voter, std::size_t column) const;
+    bool isSeparated(const Node& a, const Node& b) const {
+        return servers.isSeparated(a.server.index, b.server.index);
+    }
     bool isUp(const Node& node) const { return servers.nodes[node.server.index].machine.up; }
 };
 using SharedTierGraph = std::shared_ptr<const TierGraph>;

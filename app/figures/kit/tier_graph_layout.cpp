@@ -2,7 +2,6 @@
 #include "figures/kit/tier_graph_layout.h"
 
 #include <algorithm>
-#include <map>
 
 namespace lockstep::figures {
 namespace {
@@ -22,43 +21,28 @@ constexpr double wideLaneWidth = 96;
 constexpr double maxLaneWidth = 260;
 constexpr double emptySideWidth = 30;  // for the quorum's name below the last column
 
-// What a partition group has.
-struct TierBand {
-    std::vector<std::size_t> voters;
-    std::array<std::vector<std::size_t>, 2> outer;  // by side
-};
-
 // Sizes that depend on the graph and its text, but not on the panel's rectangle.
 class TierMetrics {
 public:
     explicit TierMetrics(const TierGraph& graph) : graph_(graph) {
-        const auto groupOf = [&](const TierGraph::Node& node) {
-            return graph.servers.nodes[node.server.index].machine.group;
-        };
         const auto widthOf = [](const TierGraph::Node& node) {
             return textWidth(node.label, size::small, Weight::bold);
         };
-        std::map<int, TierBand> groups;
-        for (std::size_t i = 0; i < graph.voters().size(); ++i) {
-            groups[groupOf(graph.voters()[i])].voters.push_back(i);
-            voterName_ = std::max(voterName_, widthOf(graph.voters()[i]));
-        }
+        for (const TierGraph::Node& voter : graph.voters())
+            voterName_ = std::max(voterName_, widthOf(voter));
         // Rivals face each other, and listeners take the emptier side.
         for (const std::size_t tier : {0U, 2U}) {
             for (const TierGraph::Node& node : graph.tiers[tier].nodes) {
                 const std::size_t side = perSide_[0] > perSide_[1] - (tier == 2 ? 1 : 0) ? 1 : 0;
-                groups[groupOf(node)].outer.at(side).push_back(outer_.size());
                 outer_.push_back({.node = &node, .tier = tier, .side = side});
                 ++perSide_.at(side);
                 outerName_ = std::max(outerName_, widthOf(node));
             }
         }
-        for (auto& group : groups)
-            bands_.push_back(std::move(group.second));
     }
 
     const std::vector<TierLayout::Outer>& outer() const { return outer_; }
-    const std::vector<TierBand>& bands() const { return bands_; }
+    int countOn(std::size_t side) const { return perSide_.at(side); }
     int sideCount() const { return perSide_[1] > 0 ? 2 : 1; }
 
     double nameHeight() const { return outerName_ > 2 * minOuterRadius - 7 ? 16 : 0; }
@@ -72,23 +56,14 @@ public:
         return graph_.voters().size() > maxRoomyRows ? 2 * minVoterRadius + 2 : minRoomyPitch;
     }
 
-    // Without the margins and what lies along a partition.
-    static double bandHeight(const TierBand& band, double pitch, double outerHeight) {
-        const auto nodes =
-            static_cast<double>(std::max(band.outer[0].size(), band.outer[1].size()));
-        return std::max(pitch * static_cast<double>(band.voters.size()), nodes * outerHeight);
-    }
     double height(double pitch, double outerHeight) const {
-        constexpr double divider = partitionGap + 2 * blockedLaneHeight;
-        double all = 2 * tierMarginHeight - divider;
-        for (const TierBand& band : bands_)
-            all += bandHeight(band, pitch, outerHeight) + divider;
-        return all;
+        return 2 * tierMarginHeight + std::max(pitch * static_cast<double>(graph_.voters().size()),
+                                               std::max(perSide_[0], perSide_[1]) * outerHeight);
     }
 
     // Fits a count, and a status with its chip.
     double sideWidth(bool isWide) const {
-        return std::max({isWide ? 104.0 : 68.0, 52 + graph_.chipWidth, outerName_ + 4});
+        return std::max({isWide ? 116.0 : 68.0, 52 + graph_.chipWidth, outerName_ + 4});
     }
     double voterWidth(double radius) const { return std::max(2 * radius, voterName_ + 10); }
     double cellWidth(std::size_t column, bool isWide) const {
@@ -106,7 +81,6 @@ public:
 private:
     const TierGraph& graph_;
     std::vector<TierLayout::Outer> outer_;
-    std::vector<TierBand> bands_;
     std::array<int, 2> perSide_ = {};
     double outerName_ = 0;
     double voterName_ = 0;
@@ -168,7 +142,7 @@ void placeTierSides(TierLayout& layout, const TierMetrics& metrics) {
     }
 }
 
-void placeTierBands(TierLayout& layout, const TierMetrics& metrics, double pitch) {
+void placeTierRows(TierLayout& layout, const TierMetrics& metrics, double pitch) {
     constexpr double linkPitch = 3.5;
     constexpr int maxOuterGap = 16;
     double outerHeight = metrics.outerHeight(layout.radius, layout.isLow);
@@ -177,38 +151,24 @@ void placeTierBands(TierLayout& layout, const TierMetrics& metrics, double pitch
         outerHeight += 1;
     const double needed = metrics.height(pitch, outerHeight);
     layout.area = around(layout.area.center(), {layout.area.width, needed});
-    double top = layout.area.y + tierMarginHeight;
-    for (const TierBand& band : metrics.bands()) {
-        const double height = TierMetrics::bandHeight(band, pitch, outerHeight);
-        // The nth of `count` things that share the band's height.
-        const auto yOf = [&](std::size_t index, std::size_t count, double most) {
-            const double spacing = std::min(most, height / static_cast<double>(count));
-            return top + height / 2 +
-                   spacing * (static_cast<double>(index) - static_cast<double>(count - 1) / 2);
-        };
-        for (std::size_t i = 0; i < band.voters.size(); ++i)
-            layout.rows[band.voters[i]] = {layout.bands.size(),
-                                           yOf(i, band.voters.size(), maxRowPitch)};
-        for (const std::vector<std::size_t>& column : band.outer) {
-            for (std::size_t i = 0; i < column.size(); ++i) {
-                TierLayout::Outer& node = layout.outer[column[i]];
-                const double shift =
-                    metrics.spaceAbove(layout.isLow) - TierMetrics::spaceBelow(layout.isLow);
-                node.band = layout.bands.size();
-                node.center = {
-                    layout.sides.at(node.side).center,
-                    yOf(i, column.size(), height) +
-                        (height > outerHeight + 8 && column.size() == 1 ? 0 : shift / 2)};
-                node.linkOffset = linkPitch * (static_cast<double>(i) -
-                                               static_cast<double>(column.size() - 1) / 2);
-            }
-        }
-        const double above = layout.bands.empty() ? tierMarginHeight : blockedLaneHeight;
-        const double below =
-            &band == &metrics.bands().back() ? tierMarginHeight : blockedLaneHeight;
-        layout.bands.push_back(
-            {layout.area.x - 3, top - above, layout.area.width + 6, above + height + below});
-        top += height + partitionGap + 2 * blockedLaneHeight;
+    const double height = needed - 2 * tierMarginHeight;
+    // How far the nth of `count` things is from the middle one.
+    const auto offsetOf = [](double index, double count) { return index - (count - 1) / 2; };
+    const auto rows = static_cast<double>(layout.rows.size());
+    for (std::size_t i = 0; i < layout.rows.size(); ++i) {
+        layout.rowPitch = std::min(maxRowPitch, height / rows);
+        layout.rows[i].y =
+            layout.area.center().y + layout.rowPitch * offsetOf(static_cast<double>(i), rows);
+    }
+    const double shift = metrics.spaceAbove(layout.isLow) - TierMetrics::spaceBelow(layout.isLow);
+    std::array<double, 2> placed = {};
+    for (TierLayout::Outer& node : layout.outer) {
+        const int count = metrics.countOn(node.side);
+        const double offset = offsetOf(placed.at(node.side)++, count);
+        node.center = {layout.sides.at(node.side).center,
+                       layout.area.center().y + height / count * offset +
+                           (height > outerHeight + 8 && count == 1 ? 0 : shift / 2)};
+        node.linkOffset = linkPitch * offset;
     }
 }
 
@@ -221,13 +181,19 @@ Rect TierLayout::cell(std::size_t voter, std::size_t column) const {
             std::abs(side.laneStart - inner), cellHeight};
 }
 
+Point TierLayout::lossPoint(const Outer& node, std::size_t voter) const {
+    constexpr double spread = 3.5;
+    const Side& side = sides.at(node.side);
+    return {(side.laneStart + side.laneEnd) / 2 + spread * node.linkOffset,
+            rows[voter].y + node.linkOffset};
+}
+
 Path TierLayout::linkPath(const Outer& node, std::size_t voter) const {
     const Side& side = sides.at(node.side);
     const double y = rows[voter].y + node.linkOffset;
     const double bend = (side.columnEdge + side.laneEnd) / 2;
     Path path;
     path.moveTo({middle + side.direction * voterSize.width / 2, y}).lineTo({side.laneEnd, y});
-    if (node.band != rows[voter].band) return path;
     return path.curveTo({bend, y}, {bend, node.center.y}, {side.columnEdge, node.center.y})
         .lineTo(node.center - Point{side.direction * (radius - 3), 0});
 }
@@ -252,7 +218,7 @@ TierLayout layOutTiers(const TierGraph& graph, const Rect& area) {
     layout.rows.resize(graph.voters().size());
     const double pitch = chooseTierSizes(layout, metrics);
     placeTierSides(layout, metrics);
-    placeTierBands(layout, metrics, pitch);
+    placeTierRows(layout, metrics, pitch);
     return layout;
 }
 

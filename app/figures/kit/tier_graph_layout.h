@@ -13,8 +13,6 @@ namespace lockstep::figures {
 inline constexpr double tierLineHeight = 14;
 // Above the rows are the headings and the names of messages, and below them the quorums.
 inline constexpr double tierMarginHeight = 2 * tierLineHeight + 2;
-// Along a partition, for the messages that it will stop.
-inline constexpr double blockedLaneHeight = 20;
 
 struct TierLayout {
     // Horizontal positions, from the middle outward.
@@ -30,12 +28,10 @@ struct TierLayout {
         const TierGraph::Node* node = nullptr;
         std::size_t tier = 0;
         std::size_t side = 0;
-        std::size_t band = 0;
         Point center = {};
         double linkOffset = 0;  // keeps its links off those of the other nodes on its side
     };
     struct Row {
-        std::size_t band = 0;
         double y = 0;
     };
 
@@ -52,17 +48,24 @@ struct TierLayout {
     std::array<Side, 2> sides = {};
     std::vector<Outer> outer = {};  // in the order of their tiers
     std::vector<Row> rows = {};
-    std::vector<Rect> bands = {};  // one for each partition group, from the top
+    double rowPitch = 0;
 
     // The last register is on the left.
     static std::size_t sideOfColumn(std::size_t column) { return 1 - column; }
     // Without the part that lies under the voter.
     Rect cell(std::size_t voter, std::size_t column) const;
     Path linkPath(const Outer& node, std::size_t voter) const;
+    // Each node's messages are lost at a place of their own along the lane.
+    Point lossPoint(const Outer& node, std::size_t voter) const;
 };
 
 Placement tierPlacement(const TierGraph& graph);
 TierLayout layOutTiers(const TierGraph& graph, const Rect& area);
+
+// Whether a partition separates the voter from all nodes on a side. Its line then crosses the
+// middle of that lane.
+bool isLaneCutOff(const TierGraph& graph, const TierLayout& layout, std::size_t side,
+                  std::size_t voter);
 
 void addTierNodes(Figure& figure, const TierGraph& graph, const TierLayout& layout);
 // Adds the messages, their names, and the links that are in use.

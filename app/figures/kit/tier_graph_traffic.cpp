@@ -66,14 +66,9 @@ public:
             for (std::size_t voter = 0; voter < layout_.rows.size(); ++voter)
                 addLink(outer, voter);
         addMessages();
-        const bool hasNotes = addNotes();
-        for (const std::size_t side : {0U, 1U}) {
-            // Names stay on their own side of a partition, unless the notes are there.
-            const bool splits = layout_.bands.size() > 1 && !hasNotes;
-            const std::size_t firstBelow = layout_.bands.size() - (splits ? 1 : 0);
-            addNames(side, firstBelow, false);
-            if (splits) addNames(side, firstBelow, true);
-        }
+        addNotes();
+        for (const std::size_t side : {0U, 1U})
+            addNames(side);
         for (std::size_t voter = 0; voter < layout_.rows.size(); ++voter)
             addRemark(voter);
     }
@@ -87,11 +82,8 @@ private:
     const TierLayout::Side& sideOf(const Trip& trip) const {
         return layout_.sides.at(layout_.outer[trip.outer].side);
     }
-    std::size_t bandOfSender(const Trip& trip) const {
-        return trip.isRequest ? layout_.outer[trip.outer].band : layout_.rows[trip.voter].band;
-    }
     bool isSeparated(std::size_t outer, std::size_t voter) const {
-        return layout_.outer[outer].band != layout_.rows[voter].band;
+        return graph_.isSeparated(*layout_.outer[outer].node, graph_.voters()[voter]);
     }
     bool isCut(const TierGraph::Node& from, const TierGraph::Node& to) const {
         return graph_.servers.isCut(from.server.index, to.server.index);
@@ -101,11 +93,13 @@ private:
         return view_.selectedServer == name || view_.hovered == ItemId("server", name) ||
                view_.hovered == ItemId("role", node.name);
     }
-    // Each node's crosses have a place of their own along the lane.
-    Point crossPoint(std::size_t outer, double y) const {
-        const TierLayout::Outer& node = layout_.outer[outer];
-        const TierLayout::Side& side = layout_.sides.at(node.side);
-        return {(side.laneStart + side.laneEnd) / 2 + 3.5 * node.linkOffset, y};
+    // Where the trip ends if its message is lost.
+    Point lossPoint(const Trip& trip) const {
+        const TierLayout::Outer& node = layout_.outer[trip.outer];
+        Point point = layout_.lossPoint(node, trip.voter);
+        if (isLaneCutOff(graph_, layout_, node.side, trip.voter))
+            point.x = (sideOf(trip).laneStart + sideOf(trip).laneEnd) / 2;
+        return point;
     }
 
     // A link that is not drawn is still there to be pointed at.
@@ -117,7 +111,13 @@ private:
             return trip.outer == outer && trip.voter == voter;
         };
         const bool isUsed = std::any_of(trips_.begin(), trips_.end(), isHere);
-        if (isSeparated(outer, voter)) return;
+        if (isSeparated(outer, voter)) {
+            if (!isUsed) return;
+            addMark(figure_, {"route", node.name, peer.name}, Role::decoration, Layer::links)
+                .add("line", layout_.linkPath(placed, voter),
+                     stroked(Ink::line, 1.4, Dash::dotted));
+            return;
+        }
         const bool isLocal = node.server == peer.server;
         const ItemId id = placed.tier == 0 ? ItemId::link(serverOf(node).name, serverOf(peer).name)
                                            : ItemId::link(serverOf(peer).name, serverOf(node).name);
@@ -145,14 +145,8 @@ private:
         mark.add("cut", crossGlyph(cut, 10), stroked(Ink::no, 2));
     }
 
-    // A request that a partition will stop travels along it, on its sender's side.
     double laneY(const Trip& trip) const {
-        const TierLayout::Row& row = layout_.rows[trip.voter];
-        const std::size_t band = layout_.outer[trip.outer].band;
-        if (!trip.isRequest || band == row.band)
-            return row.y + (trip.isRequest ? -1 : 1) * layout_.laneOffset;
-        return row.band > band ? layout_.bands[band].bottom() - blockedLaneHeight / 2
-                               : layout_.bands[band].y + blockedLaneHeight / 2;
+        return layout_.rows[trip.voter].y + (trip.isRequest ? -1 : 1) * layout_.laneOffset;
     }
 
     Mark tokenOf(const Trip& trip, Point along) const {
@@ -213,7 +207,14 @@ private:
             if (!trip.isRequest) std::swap(from, to);
             // All tokens of a lane start together, so the longest decides where.
             const double tail = longestTail(trip);
-            const double head = trip.isRequest ? headReach + 1 : 0;
+            double head = trip.isRequest ? headReach + 1 : 0;
+            if (isSeparated(trip.outer, trip.voter)) {
+                // It ends at the partition, and starts early enough to be seen moving.
+                to.x = lossPoint(trip).x;
+                head = 0;
+                const double lack = tail + headReach - (to.x - from.x) * along.x;
+                from = from - along * std::max(0.0, lack);
+            }
             travelers.push_back(
                 {{from + along * tail, to - along * head, trip.message->sent, trip.message->due},
                  {body.x, -headReach + 1, body.width, 2 * headReach - 2}});
@@ -257,15 +258,10 @@ private:
                         {trip.isRequest ? -sideOf(trip).direction : sideOf(trip).direction, 0});
             return;
         }
-        Point place = crossPoint(trip.outer, voter.y + node.linkOffset);
-        if (trip.isRequest && isSeparated(trip.outer, trip.voter)) {
-            // On the partition, in a row.
-            constexpr double pitch = 12;
-            const double edge = (blockedLaneHeight + partitionGap) / 2;
-            place = {
-                sideOf(trip).laneStart + sideOf(trip).direction * pitch * blocked_.at(node.side)++,
-                laneY(trip) + (layout_.rows[trip.voter].band > node.band ? edge : -edge)};
-        }
+        // Beside the partition's line, on the sender's side.
+        Point place = lossPoint(trip);
+        if (isSeparated(trip.outer, trip.voter))
+            place.x += (trip.isRequest ? 1 : -1) * sideOf(trip).direction * (headReach + 2);
         Mark& mark =
             addMark(figure_, message.id, Role::note, Layer::packets, place, message.description);
         addTripIcon(mark, message, {});
@@ -291,44 +287,34 @@ private:
     }
 
     // Lines the marks up from the registers outward, on two lines. Returns false if some are left.
-    bool lineUp(std::vector<Mark>& marks, std::size_t side, bool isBelow) const {
-        const double pitch = isBelow ? tierLineHeight : -tierLineHeight;
-        const double y = (isBelow ? layout_.area.bottom() : layout_.area.y) - 1.5 * pitch;
+    bool lineUp(std::vector<Mark>& marks, std::size_t side) const {
+        const double y = layout_.area.y + 1.5 * tierLineHeight;
         const TierLayout::Side& lanes = layout_.sides.at(side);
         const double room =
             std::abs((side == 0 ? layout_.area.x : layout_.area.right()) - lanes.laneStart);
-        // The quorums' names may be wider than their columns.
-        double indent = 0;
-        const Rect margin{layout_.sides[0].laneStart, layout_.area.bottom() - tierMarginHeight,
-                          layout_.sides[1].laneStart - layout_.sides[0].laneStart,
-                          tierMarginHeight};
-        for (const Rect& text : isBelow ? restingTextIn(figure_, margin) : std::vector<Rect>())
-            indent = std::max(
-                indent, side == 0 ? lanes.laneStart - text.x : text.right() - lanes.laneStart);
-        double used = indent;
+        double used = 0;
         int line = 0;
         for (auto mark = marks.begin(); mark != marks.end(); ++mark) {
             const Rect box = boundsOf(*mark);
-            if (used > indent && used + nameGap + box.width > room) {
-                used = indent;
+            if (used > 0 && used + nameGap + box.width > room) {
+                used = 0;
                 ++line;
             }
-            if (line == 2 || indent + nameGap + box.width > room) {
+            if (line == 2 || nameGap + box.width > room) {
                 marks.erase(mark, marks.end());
                 return false;
             }
             used += nameGap + box.width;
             const double center = lanes.laneStart + lanes.direction * (used - box.width / 2);
-            mark->place = {center - box.center().x, y + pitch * line};
+            mark->place = {center - box.center().x, y - tierLineHeight * line};
         }
         return true;
     }
 
-    void addNames(std::size_t side, std::size_t firstBandBelow, bool isBelow) {
+    void addNames(std::size_t side) {
         std::vector<const Trip*> trips;
         for (const Trip& trip : trips_)
-            if (layout_.outer[trip.outer].side == side && trip.message->state != State::delivered &&
-                (bandOfSender(trip) >= firstBandBelow) == isBelow)
+            if (layout_.outer[trip.outer].side == side && trip.message->state != State::delivered)
                 trips.push_back(&trip);
         stableSort(trips, [](const Trip* a, const Trip* b) {
             return a->message->rank < b->message->rank;
@@ -345,7 +331,7 @@ private:
                     std::none_of(marks.begin(), marks.end(), isSame))
                     marks.push_back(std::move(name));
             }
-            if (lineUp(marks, side, isBelow)) break;
+            if (lineUp(marks, side)) break;
         }
         figure_.marks.insert(figure_.marks.end(), marks.begin(), marks.end());
     }
@@ -362,6 +348,8 @@ private:
                 std::count(count->voters.begin(), count->voters.end(), voter) > 0)
                 isBusy.at(outer.side) = true;
         }
+        for (const TierLayout::Outer& outer : layout_.outer)
+            if (graph_.isSeparated(*outer.node, node)) isBusy.at(outer.side) = true;
         const Phrase& text = node.remark.in(layout_.isWide);
         const TierLayout::Side& side = layout_.sides.at(isBusy[0] ? 1 : 0);
         const double room = std::min(std::abs(side.columnEdge - side.laneStart),
@@ -377,8 +365,8 @@ private:
                    side.direction < 0 ? Anchor::end : Anchor::start);
     }
 
-    // What is slow, and what is not drawn, in the bottom corners. Returns whether there is any.
-    bool addNotes() {
+    // What is slow, and what is not drawn, in the bottom corners.
+    void addNotes() {
         std::vector<std::pair<ItemId, std::string>> notes;
         if (omitted_ > 0)
             notes.emplace_back(ItemId("omitted", "messages", omitted_),
@@ -410,7 +398,6 @@ private:
                              notes[i].second + '.'),
                      "words", notes[i].second, {}, i < 2 ? Anchor::start : Anchor::end);
         }
-        return !notes.empty();
     }
 
     Figure& figure_;
@@ -420,7 +407,6 @@ private:
     const ViewState& view_;
     std::vector<Trip> trips_;
     std::size_t omitted_ = 0;
-    std::array<int, 2> blocked_ = {};  // the crosses on the partition so far, by side
 };
 
 }  // namespace

@@ -26,6 +26,7 @@ constexpr double largestPlainToken = 15;
 // next row of a queue, so such a queue closes up quickly even after a slow move.
 double roomLeftBy(const TokenFlow::Move& move, const TokenPlace& place, std::size_t tokens) {
     constexpr double closingSeconds = 0.22;
+    if (place.closesEarly) return std::clamp(1.4 - 4 * move.phase.progress(0), 0.0, 1.0);
     const bool hasTurns = place.kind == TokenPlace::Kind::queue && !place.isDotQueue &&
                           place.center(0).y != place.center(static_cast<double>(tokens)).y;
     const double half = move.phase.seconds / 2;
@@ -355,6 +356,7 @@ void TokenFlow::drawToken(Figure& figure, const Position& position, bool hasTrai
     const bool isFollowed = look.id == followed_;
     if (!position.hasRoomForNote) look.note = {};
     if (isFollowed) look.ring = Ink::text;
+    if (look.isNumbered && !isFollowed && !showsNumbers_) look.text = {};
     addTokenParts(mark, look);
     if (!controls_) {
         mark.of = look.of;

@@ -33,6 +33,7 @@ struct TokenLook {
     ItemId of = {};                 // a click on it goes there, unless it can be followed
     std::string_view reveals = {};  // it disappears while this fact is hidden
     bool getsBadge = false;         // from its panel, after the flow is drawn
+    bool isNumbered = false;        // the text is only a request's number; see Needs
 };
 void addTokenParts(Mark& mark, const TokenLook& look);
 // Relative to the token's center.
@@ -59,6 +60,8 @@ struct TokenPlace {
     // A queue of dots fills column by column, and has its "+12" on its left, not in its last cell.
     bool isDotQueue = false;
     Rect enclosure = area;  // a token that comes or goes is counted while it is in here
+    // Tokens leave to the side, so the others close up as soon as one is out of the way.
+    bool closesEarly = false;
 
     std::size_t cells() const;
     Point center(double index) const;
@@ -96,7 +99,9 @@ public:
 
     // A click follows a token if `canFollow`.
     explicit TokenFlow(const ViewState& view, bool canFollow = false)
-        : followed_(view.animation.followed), controls_(canFollow ? view.controls : nullptr) {}
+        : followed_(view.animation.followed),
+          showsNumbers_(view.needs.requestNumbers),
+          controls_(canFollow ? view.controls : nullptr) {}
 
     PlaceIndex add(TokenPlace place);
     PlaceIndex add(Point node) { return add({TokenPlace::Kind::point, around(node, {})}); }
@@ -163,6 +168,7 @@ private:
     void drawToken(Figure& figure, const Position& position, bool hasTrail) const;
 
     ItemId followed_;
+    bool showsNumbers_;
     Controls* controls_;
     std::vector<TokenPlace> places_;
     std::deque<Journey> journeys_;

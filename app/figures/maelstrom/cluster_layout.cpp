@@ -19,10 +19,12 @@ constexpr double clientGap = 28;
 constexpr Size clientBadge{30, 16};
 constexpr Size serviceBox{68, 34};
 
+// Whether the groups of a partition get boxes.
 bool isSplit(const NodeGraph& graph) {
-    return std::any_of(graph.nodes.begin(), graph.nodes.end(), [&](const NodeGraph::Node& node) {
-        return graph.isSeparated(0, node.server.index);
-    });
+    return graph.isFrame &&
+           std::any_of(graph.nodes.begin(), graph.nodes.end(), [&](const NodeGraph::Node& node) {
+               return graph.isSeparated(0, node.server.index);
+           });
 }
 
 void sizeNodes(ClusterLayout& layout) {
@@ -107,7 +109,7 @@ bool moveClientsOutward(ClusterLayout& layout, Size box) {
         clear.discs.push_back({node.center, node.radius + 4});
         clear.rects.push_back(grown(moved(node.plate, node.center), 2));
         std::size_t next = (i + 1) % graph.nodes.size();
-        while (graph.isSeparated(i, next))
+        while (graph.isFrame && graph.isSeparated(i, next))
             next = (next + 1) % graph.nodes.size();
         for (int eighths = 2; eighths <= 6; ++eighths)
             clear.discs.push_back(
@@ -167,13 +169,15 @@ void declareAnswers(GraphMessage& message, Route route) {
 
 }  // namespace
 
-ClusterLayout layOutCluster(const Scene& scene, const Rect& area, std::size_t services) {
+ClusterLayout layOutCluster(const Scene& scene, const Rect& area, std::size_t services,
+                            bool isFrame) {
     const std::size_t count = scene.after.cluster.size();
     // No partition affects the services, so they are above all groups.
     const double strip = services > 0 ? serviceBox.height + 6 : 0;
     ClusterLayout layout;
     NodeGraph& graph = layout.graph;
     graph = graphOf(scene.after, {area.x, area.y + strip, area.width, area.height - strip}, 0);
+    graph.isFrame = isFrame;
     graph.countedNoun = "node";
     layout.isGrid = count > maxRingNodes;
     sizeNodes(layout);

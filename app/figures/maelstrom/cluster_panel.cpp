@@ -305,8 +305,7 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     const auto services =
         static_cast<std::size_t>(view.reserved.atLeast(static_cast<double>(names.size())));
     const auto draw = [=](Figure& figure, const Rect& area) {
-        ClusterLayout layout = layOutCluster(scene, area, services);
-        layout.graph.isFrame = view.needs.still;
+        ClusterLayout layout = layOutCluster(scene, area, services, view.needs.still);
         layout.graph.isBlank = view.needs.blanks;
         describeLinks(layout, scene.after);
         drawGraph(figure, layout.graph, clusterTraffic(moment, layout), [&] {
@@ -319,7 +318,7 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     const Size minimum{view.needs.still ? halfSlideFrameWidth : 410,
                        scene.after.nodes.size() <= 3 ? 240.0 : 340.0};
     const auto scaleIn = [&](const Rect& area) {
-        return layOutCluster(scene, area, services).graph.scale;
+        return layOutCluster(scene, area, services, view.needs.still).graph.scale;
     };
     // A few nodes need little room, so they are enlarged sooner.
     constexpr Size smallCluster{540, 290};

@@ -47,7 +47,8 @@ struct ClusterLayout {
 inline double plateHeight(std::size_t lines) { return textLine * static_cast<double>(lines) + 4; }
 
 // Each node's plate is the space reserved for its state.
-ClusterLayout layOutCluster(const Scene& scene, const Rect& area, std::size_t services);
+ClusterLayout layOutCluster(const Scene& scene, const Rect& area, std::size_t services,
+                            bool isFrame);
 GraphTraffic clusterTraffic(const Moment& moment, const ClusterLayout& layout);
 
 Panel clusterPanel(const Moment& moment, const ViewState& view);

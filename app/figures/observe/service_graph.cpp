@@ -26,10 +26,10 @@ constexpr double criticalWidth = 5;
 constexpr std::array<Point, serviceCount + 1> gridPlaces{
     {{1, 0}, {2, -1}, {3, -1}, {2, 1}, {3, 1}, {0, 0}}};
 
-// A service on front's side whose caller is not goes behind the user, clear of front's requests.
+// In a frame, a service that is with front but not with its caller goes behind the user.
 double columnOf(const NodeGraph& graph, std::size_t index) {
-    const bool isStranded = gridPlaces[index].x == 3 && graph.isSeparated(index, index - 1) &&
-                            !graph.isSeparated(index, 0);
+    const bool isStranded = graph.isFrame && gridPlaces[index].x == 3 &&
+                            graph.isSeparated(index, index - 1) && !graph.isSeparated(index, 0);
     return isStranded ? -1 : gridPlaces[index].x;
 }
 
@@ -40,7 +40,8 @@ std::set<double> columnsIn(const NodeGraph& graph, const NodeGraph::Group& group
     return columns;
 }
 
-// Each partition group keeps the rows of the call graph, and leaves out its empty columns.
+// In a frame, each partition group keeps the rows of the call graph, and leaves out its empty
+// columns.
 void placeServices(NodeGraph& graph) {
     const auto groups = divideArea(graph, [&](const NodeGraph::Group& group) {
         return 2 * sideMargin +
@@ -125,7 +126,8 @@ public:
     }
 
     void draw(const Moment& moment) {
-        drawGraph(figure_, graph_, trafficOf(moment, styleCall), [&] {
+        const auto readTraffic = graph_.isFrame ? trafficOf : liveTrafficOf;
+        drawGraph(figure_, graph_, readTraffic(moment, styleCall), [&] {
             addUser();
             for (const ServerId id : world_.cluster.servers()) {
                 addService(id);

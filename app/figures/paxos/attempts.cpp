@@ -51,6 +51,8 @@ public:
             if (packet.id >= before.cluster.nextMessage) send(packet);
         }
         for (const Event& event : stepEvents) {
+            if (const auto id = lostIn(event); id && *id >= before.cluster.nextMessage)
+                loseAtOnce(event, before, after, isLast);
             if (event.kind != &protocol::events.valueChosen || now_.dials.multi) continue;
             const Vote chosen = after.ghosts.observer.tallies[1].chosen;
             at(Accept{{1, chosen.ballot, chosen.value}}).chosenBy = event.deciders;
@@ -80,6 +82,38 @@ private:
     static bool isLost(const Events& stepEvents, MessageId id) {
         return std::any_of(stepEvents.begin(), stepEvents.end(),
                            [&](const Event& event) { return lostIn(event) == id; });
+    }
+
+    // A message that is lost as it is sent never becomes a packet. It is a reply if the step
+    // delivered a request, and otherwise a request of its sender's current phase.
+    void loseAtOnce(const Event& loss, const World& before, const World& after, bool lit) {
+        Packet<Message> packet;
+        packet.from = serverAt(static_cast<std::size_t>(loss.number("from")));
+        packet.to = serverAt(static_cast<std::size_t>(loss.number("to")));
+        const Packet<Message>* cause = before.cluster.find(loss.cause);
+        const Proposer* proposer = after.proposerOn(packet.from);
+        if (cause && isRequest(cause->body)) {
+            packet.body = replyTo(*cause, packet.to, before);
+        } else if (!proposer || proposer->ballot.none()) {
+            return;
+        } else if (proposer->phase == Phase::preparing) {
+            packet.body = Prepare{proposer->ballot, {}};
+        } else {
+            const Slot slot = std::max<Slot>(1, proposer->known.executed + 1);
+            packet.body = Accept{{slot, proposer->ballot, proposer->value}};
+        }
+        send(packet);
+        end(packet, true, lit);
+    }
+
+    static Message replyTo(const Packet<Message>& request, ServerId to, const World& before) {
+        const Ballot ballot = ballotOf(request.body);
+        const Ballot promised = before.acceptorOn(request.to)->promised;
+        const auto* accept = std::get_if<Accept>(&request.body);
+        if (accept && to != request.from) return Learn{accept->proposal};
+        if (ballot < promised) return Nack{ballot, promised};
+        if (accept) return Accepted{accept->proposal};
+        return Promise{ballot, {}};
     }
 
     static int acceptances(const Attempt& attempt) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Describes the cluster for every rendering. Each node shows only what that server itself knows.
-#include <fmt/format.h>
 #include <algorithm>
 
 #include "figures/kit/owner_ink.h"
+#include "figures/kit/tally.h"
 #include "figures/paxos/scene.h"
 
 namespace lockstep::figures::paxos {
@@ -77,9 +77,6 @@ public:
             const protocol::Tally& tally = proposer.known.tallies[proposer.known.executed + 1];
             const ServerSet voters = protocol::votersFor(tally, proposer.ballot);
             node.count = countOf(node, Reply::acceptance, voters, voters.size());
-            node.count->text.full =
-                node.count->text.brief +
-                revealing(executedFact, fmt::format(", slot {}", proposer.known.executed + 1));
         }
         return node;
     }
@@ -235,15 +232,13 @@ private:
 
     TierGraph::Count countOf(const Node& node, Reply reply, ServerSet voters, int count) const {
         const int needed = quorumSize(world_, reply);
-        // More acceptors may have accepted than this node has heard from.
-        const std::string noun = reply == Reply::promise ? " promised" : " counted";
         const Phrase number = revealing(countFact(reply), std::to_string(count), "?");
-        const std::string total = " of " + std::to_string(world_.memberCount());
+        const std::string counted = text::noun(count, reply == Reply::promise ? "promise" : "vote");
+        const std::string plural = reply == Reply::promise ? " promises" : " votes";
         Wording text{
-            number + revealing(quorumFact(reply),
-                               total + (reply == Reply::promise ? " promises" : noun), noun),
-            number + noun};
-
+            towardGoal(number + revealing(countFact(reply), ' ' + counted, plural), needed,
+                       quorumFact(reply)),
+            number + revealing(quorumFact(reply), ", needs " + std::to_string(needed), plural)};
         return {.voters = acceptorsIn(world_, voters),
                 .heard = count,
                 .needed = needed,

@@ -13,7 +13,8 @@ namespace {
 TokenLook callLook(std::int64_t number) {
     return {.id = {"call", number},
             .text = std::to_string(number),
-            .description = fmt::format("Call {}.", number)};
+            .description = fmt::format("Call {}.", number),
+            .isNumbered = true};
 }
 
 // The calls that have reached one stage.

@@ -57,8 +57,8 @@ void addRemark(ServerGraph::Server& node, const std::string& words, std::string_
     if (!words.empty()) node.remarks.push_back(revealing(fact, words.substr(separator.size())));
 }
 
-// The title of each side of a partition shows whether it has a majority, so it counts only voters.
-// While two configurations are in use, no single count can show that.
+// A frame's title for each side of a partition shows whether it has a majority, so it counts only
+// voters. While two configurations are in use, no single count can show that.
 void countVoters(NodeGraph& graph, const protocol::World& world) {
     const auto newest = std::max_element(world.servers.begin(), world.servers.end(),
                                          [](const auto& a, const auto& b) {
@@ -77,13 +77,55 @@ void countVoters(NodeGraph& graph, const protocol::World& world) {
     }
 }
 
+// An entry keeps the color of its command wherever it goes, and x=1, x=2 and x=3 all differ.
+ValueChip chipOf(const protocol::World& world, const protocol::Entry& entry,
+                 protocol::Index index) {
+    constexpr std::size_t colors = 4;
+    if (!entry.configuration.empty()) return {"config", Ink::follower, logFact};
+    const std::string command = commandWords(world, entry);
+    if (command.empty()) return {'#' + std::to_string(index), Ink::follower, logFact};
+    if (entry.noop) return {command, Ink::follower, logFact};
+    std::size_t sum = 2;  // makes x=1 the first color
+    for (const char letter : command)
+        sum += static_cast<unsigned char>(letter);
+    return {command, ownerInk(sum % colors), logFact};
+}
+
+// The last entries, and then the first one that this step deleted.
+void addEntries(ServerGraph::Server& node, const Scene& scene, const protocol::Server& server) {
+    constexpr protocol::Index maxListed = 3;
+    const protocol::Log& log = server.log;
+    const std::string& name = scene.name(server.id);
+    const protocol::Index last = log.lastIndex();
+    const auto first = std::max(log.firstIndex(), last + 1 - std::min(last, maxListed));
+    node.earlierEntries = first - 1;
+    for (protocol::Index index = first; index <= last; ++index) {
+        node.entries.push_back({.id = {"cell", name, index},
+                                .chip = chipOf(scene.after, log[index], index),
+                                .briefText = '#' + std::to_string(index),
+                                .isCommitted = index <= server.commitIndex,
+                                .description = describeEntry(scene, server, index)});
+    }
+    const protocol::Log& was = scene.was(server.id).log;
+    for (auto index = std::max(was.firstIndex(), log.firstIndex());
+         !log.has(was.lastIndex(), was.lastTerm()) && index <= was.lastIndex(); ++index) {
+        if (log.has(index, was[index].term)) continue;
+        node.entries.push_back({.id = {"discarded", name, index},
+                                .chip = chipOf(scene.after, was[index], index),
+                                .briefText = '#' + std::to_string(index),
+                                .isDeleted = true,
+                                .description = describeDiscarded(scene, server.id, index)});
+        return;
+    }
+}
+
 ServerGraph::Server describeServer(const Scene& scene, const protocol::Server& server) {
     const protocol::World& world = scene.after;
     const ServerId id = server.id;
     const Look look = lookOf(world, id);
     ServerGraph::Server node{roleLook(look)};
     node.value = "term " + revealing(termFact, std::to_string(server.currentTerm), "?");
-    if (node.role.isHexagon) node.role.ink = ownerInk(id.index);
+    if (node.role.isHexagon) node.role.ink = candidateInk(id.index);
     if (const auto slow = world.cluster.machine(id).slow; slow > 1)
         node.remarks.emplace_back("slow ×" + std::to_string(slow));
     addRemark(node, standingWords(world, id), configFact);
@@ -94,9 +136,10 @@ ServerGraph::Server describeServer(const Scene& scene, const protocol::Server& s
     if (look == Look::follower && server.votedFor && !server.knownLeader) {
         const std::string name =
             scene.names.shortened(scene.label(*server.votedFor), 64, size::small);
-        node.caption = revealing(votedFact, "voted for " + name);
+        node.caption = revealing(votedFact, "voted " + name);
         if (node.summary.empty()) node.summary = revealing(votedFact, "voted " + name);
-        if (server.votedFor != id) node.summaryInk = node.tint = ownerInk(server.votedFor->index);
+        if (server.votedFor != id)
+            node.summaryInk = node.tint = candidateInk(server.votedFor->index);
         node.tintFact = votedFact;
     } else if (look == Look::follower && !scene.joined(id) &&
                lookOf(scene.before, id) == Look::leader) {
@@ -104,8 +147,8 @@ ServerGraph::Server describeServer(const Scene& scene, const protocol::Server& s
     }
     // No server knows this, so it is hidden with the counts while a question is open.
     if (isStaleLeader(world, server)) node.staleFact = votesFact;
-    const Timer& timer = look == Look::leader ? server.heartbeatTimer : server.electionTimer;
-    if (world.up(id) && timer.running) node.timer = countdownOf(timer);
+    if (world.up(id) && look != Look::leader && server.electionTimer.running)
+        node.timer = countdownOf(server.electionTimer);
     node.isLit = hasChanged(scene, id) || addsServers(scene, id);
     node.description = sentenceOf(world, id);
     node.tip = tipOf(world, id);
@@ -124,6 +167,32 @@ void describeAppend(const protocol::World& world, const protocol::AppendEntries&
         message.label = "Append" + revealing(logFact, ' ' + command);
 }
 
+Path heartShape() {
+    return Path{}
+        .moveTo({0, 8.5})
+        .curveTo({-13, -1}, {-8, -11.5}, {0, -4.5})
+        .curveTo({8, -11.5}, {13, -1}, {0, 8.5})
+        .close();
+}
+
+// Live, a heartbeat is a heart, and a single entry travels as its chip.
+void describeLiveMessage(const protocol::World& world, const FlyingPacket& packet,
+                         GraphMessage& message) {
+    constexpr double maxChipWidth = 48;
+    const auto* append = std::get_if<protocol::AppendEntries>(&packet.body);
+    if (!append) return;
+    if (append->entries.empty()) {
+        message.head = heartShape();
+        message.ink = Ink::leader;
+        message.rank = 1;
+    }
+    if (append->entries.size() != 1 || append->entries.front().command == Symbol::none) return;
+    const ValueChip chip = chipOf(world, append->entries.front(), append->lastIndex());
+    if (chip.size().width > maxChipWidth) return;
+    message.chip = chip;
+    message.label = "Append";
+}
+
 // An election's messages have their candidate's color, and all others are neutral.
 void describeMessage(const protocol::World& world, const FlyingPacket& packet,
                      GraphMessage& message) {
@@ -138,10 +207,10 @@ void describeMessage(const protocol::World& world, const FlyingPacket& packet,
     };
     std::visit(
         Overloaded{
-            [&](const protocol::RequestVote&) { message.ink = ownerInk(packet.from.index); },
+            [&](const protocol::RequestVote&) { message.ink = candidateInk(packet.from.index); },
             [&](const protocol::VoteReply& vote) {
                 reply(vote.granted);
-                message.ink = ownerInk(packet.to.index);
+                message.ink = candidateInk(packet.to.index);
             },
             [&](const protocol::AppendEntries& append) { describeAppend(world, append, message); },
             [&](const protocol::AppendReply& ack) {
@@ -156,6 +225,12 @@ void describeMessage(const protocol::World& world, const FlyingPacket& packet,
 
 }  // namespace
 
+Ink candidateInk(std::size_t server) {
+    // Navy would look like a follower's gray.
+    constexpr std::size_t navy = 3;
+    return server == navy ? Ink::candidate : ownerInk(server);
+}
+
 RoleLook roleLook(Look look) {
     switch (look) {
         case Look::follower: return {"follower"};
@@ -167,7 +242,8 @@ RoleLook roleLook(Look look) {
         case Look::leader: return {.name = "leader", .ink = Ink::leader, .isLeader = true};
         case Look::down: break;
     }
-    return {.name = "down", .ink = Ink::down, .dash = Dash::dashed, .isDown = true};
+    return {
+        .name = "down", .word = "crashed", .ink = Ink::down, .dash = Dash::dashed, .isDown = true};
 }
 
 bool isStaleLeader(const protocol::World& world, const protocol::Server& server) {
@@ -194,15 +270,29 @@ Look lookOf(const protocol::World& world, ServerId id) {
     return Look::follower;
 }
 
-ServerGraph describeCluster(const Moment& moment, const Scene& scene) {
+std::function<void(Mark&)> heartbeatIcon() {
+    return [](Mark& mark) {
+        packetIcon(PacketLook::request, Ink::leader)(mark);
+        mark.get("head").shape = heartShape();
+    };
+}
+
+ServerGraph describeCluster(const Moment& moment, const Scene& scene, const Scene& logs) {
     ServerGraph cluster{graphOf(scene.after, {}, 0)};
     for (const protocol::Server& server : scene.after.servers)
         cluster.servers.push_back(describeServer(scene, server));
+    for (const protocol::Server& server : logs.after.servers)
+        addEntries(cluster.servers[server.id.index], logs, server);
     countVoters(cluster.graph, scene.after);
+    cluster.commitFact = commitFact;
     cluster.roleFact = roleFact;
     cluster.style = [&now = scene.after](const AnyWorld& world, const MessageView& view,
                                          GraphMessage& message) {
         describeMessage(now, *world.as<protocol::World>().cluster.find(view.id), message);
+    };
+    cluster.liveStyle = [&now = scene.after](const AnyWorld& world, const MessageView& view,
+                                             GraphMessage& message) {
+        describeLiveMessage(now, *world.as<protocol::World>().cluster.find(view.id), message);
     };
     cluster.quorums = [moment] { return quorumsAt(moment); };
     cluster.reservedServers = scene.room.servers;

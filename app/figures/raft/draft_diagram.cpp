@@ -118,8 +118,8 @@ private:
                              [draft = draft_, id](Form& menu) { addLogButtons(menu, draft, id); }});
         }
         const Rect ring{area.x, area.y, area.width, area.height - buttonRow};
-        addServerGraphEditor(figure_, controls_, describeCluster(moment_, scene_), std::move(edits),
-                             ring);
+        addServerGraphEditor(figure_, controls_, describeCluster(moment_, scene_, scene_),
+                             std::move(edits), ring);
         const double height = std::min(ring.height, 1.1 * ring.width);
         addServerButton(around(ring.center() + Point{0, height / 2 + 24}, {126, 30}));
     }

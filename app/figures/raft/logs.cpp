@@ -58,17 +58,12 @@ LogEntry entryAt(const Scene& scene, const protocol::Server& server, Index index
                   .pendingReveals = commitFact};
     if (index > server.log.lastIndex()) return cell;
     const protocol::Entry& entry = server.log[index];
-    const std::string command = commandWords(scene.after, entry);
     cell.text = std::to_string(entry.term);
     cell.ink = scene.inks.of(entry.term);
     cell.detail = cellText(scene.after, entry);
     cell.isPending = index > server.commitIndex;
     cell.isLit = !cell.isPending && index > scene.was(server.id).commitIndex;
-    cell.description =
-        fmt::format("Entry {} on {}:", index, scene.label(server.id)) +
-        revealing(logFact, command.empty() ? "" : ' ' + command) +
-        revealing(termsFact, " from " + termWords(entry.term)) +
-        revealing(commitFact, cell.isPending ? ", not known to be committed" : ", committed") + '.';
+    cell.description = describeEntry(scene, server, index);
     cell.isLit = cell.isLit || isWritten(scene, server, index);
     return cell;
 }
@@ -87,8 +82,7 @@ void addDiscarded(std::vector<LogEntry>& entries, const Scene& scene,
                            .ink = Ink::no,
                            .detail = cellText(scene.after, was[index]),
                            .isPending = true,
-                           .description = fmt::format("{} has discarded its entry {}.",
-                                                      scene.label(server.id), index),
+                           .description = describeDiscarded(scene, server.id, index),
                            .kind = LogEntry::Kind::discarded,
                            .reveals = {logFact, termsFact}});
     }
@@ -233,6 +227,20 @@ ReplicatedLog describeEntries(const Scene& scene, bool showsCommands) {
 }
 
 }  // namespace
+
+Phrase describeEntry(const Scene& scene, const protocol::Server& server, Index index) {
+    const protocol::Entry& entry = server.log[index];
+    const std::string command = commandWords(scene.after, entry);
+    const bool isPending = index > server.commitIndex;
+    return fmt::format("Entry {} on {}:", index, scene.label(server.id)) +
+           revealing(logFact, command.empty() ? "" : ' ' + command) +
+           revealing(termsFact, " from " + termWords(entry.term)) +
+           revealing(commitFact, isPending ? ", not known to be committed" : ", committed") + '.';
+}
+
+std::string describeDiscarded(const Scene& scene, ServerId id, Index index) {
+    return fmt::format("{} has discarded its entry {}.", scene.label(id), index);
+}
 
 Table logTable(const Scene& scene, bool showsCommands) {
     Table table = serverRows(scene, "log");

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "base/stable_sort.h"
-#include "figures/kit/owner_ink.h"
 #include "figures/raft/scene.h"
 #include "raft/events.h"
 
@@ -27,8 +26,8 @@ struct Decision {
     Step step = 0;
     lockstep::Time time{};
     bool isFlawed = false;
-    // Committing a joint configuration replaces it in the same step.
-    std::optional<protocol::Configuration> joint = {};
+    // The one that decided. A commit can start the next configuration in the same step.
+    std::optional<protocol::Configuration> configuration = {};
 };
 
 // What a server's last steps tell that its state does not.
@@ -38,7 +37,7 @@ struct RecentCounting {
 };
 
 void noteEvent(const Event& event, Step step, lockstep::Time time, const protocol::World& before,
-               RecentCounting& recent) {
+               const protocol::World& after, RecentCounting& recent) {
     const auto& kinds = protocol::events;
     const bool isAck = event.kind == &kinds.replicated;
     if (isAck || event.kind == &kinds.voteCounted || event.kind == &kinds.preVoteCounted) {
@@ -57,7 +56,11 @@ void noteEvent(const Event& event, Step step, lockstep::Time time, const protoco
                        event.sentence.flaw.has_value()};
     if (event.where.index >= before.servers.size()) return;
     const protocol::Configuration& earlier = before.servers[event.where.index].configuration;
-    if (earlier.joint()) recent.decision->joint = earlier;
+    const ServerSet members = earlier.members();
+    // A leader can also commit under a configuration that it has only just appended.
+    const bool hasDecided =
+        earlier.joint() || (event.deciders & members).size() >= before.quorum(members);
+    recent.decision->configuration = hasDecided ? earlier : after.server(event.where).configuration;
 }
 
 class QuorumReader {
@@ -73,7 +76,7 @@ public:
                 for (const Event& event : events)
                     if (event.atServer)
                         noteEvent(event, step, after.now(), before.as<protocol::World>(),
-                                  recent_[event.where.index]);
+                                  after.as<protocol::World>(), recent_[event.where.index]);
             });
     }
 
@@ -124,7 +127,10 @@ private:
             while (index > server.commitIndex + 1 &&
                    server.log.termAt(index - 1) == server.currentTerm)
                 --index;
-            return tally(server, {Counted::copies, copiesKnownTo(server, index), index}, "");
+            Quorum quorum =
+                tally(server, {Counted::copies, copiesKnownTo(server, index), index}, "");
+            quorum.isOutOfReach = isStaleLeader(world_, server);
+            return quorum;
         }
         const auto& decision = recent_[server.id.index].decision;
         if (!decision || moment_.time - decision->time > settledTime) return std::nullopt;
@@ -151,7 +157,7 @@ private:
         const bool isCopies = decision.counted == Counted::copies;
         const RecentCounting& recent = recent_[server.id.index];
         Quorum quorum{{"votes", world_.setup->name(server.id)}};
-        quorum.ink = isCopies ? Ink::follower : ownerInk(server.id.index);
+        quorum.ink = isCopies ? Ink::follower : candidateInk(server.id.index);
         quorum.legend = isCopies ? "copies counted" : "votes counted";
         quorum.counter = server.id.index;
         quorum.members = nodesOf(decision.members);
@@ -173,38 +179,33 @@ private:
     void describeCounts(Quorum& quorum, const protocol::Server& server, const Decision& decision,
                         const char* verdict) const {
         const bool isCopies = decision.counted == Counted::copies;
-        const protocol::Configuration configuration = decision.joint.value_or(server.configuration);
-        const bool isJoint = configuration.joint();
+        const protocol::Configuration configuration =
+            decision.configuration.value_or(server.configuration);
         const std::string name = world_.setup->label(server.id);
-        const std::string noun = isCopies                             ? "acks"
-                                 : decision.counted == Counted::votes ? "votes"
-                                                                      : "pre-votes";
+        const char* one = isCopies                             ? "copy"
+                          : decision.counted == Counted::votes ? "vote"
+                                                               : "pre-vote";
+        const std::string many = isCopies ? "copies" : one + std::string("s");
         const Phrase index = revealing(logFact, std::to_string(decision.index), "?");
-        quorum.description =
-            (isCopies ? "Entry " + index + " of " + name : Phrase(name)) + ": " + noun;
+        quorum.description = isCopies ? "Entry " + index + " of " + name : Phrase(name);
+        // The tally is beside its owner, so it needs no name.
         const auto addCount = [&](ServerSet voters, const std::string& which) {
             if (voters.empty()) return;
-            const std::string count =
-                fmt::format("{} of {}", (decision.members & voters).size(), voters.size());
-            // The tally is beside its owner, so it needs no name.
-            Phrase text =
-                revealing(votesFact, count + ' ' + which,
-                          isJoint ? fmt::format("? of {} {}", voters.size(), which) : which);
-            if (*verdict != '\0' && !isJoint) {
-                text = revealing(votesFact, count + verdict, noun);
-            } else if (isCopies && !isJoint) {
-                text = "entry " + index + revealing(votesFact, ": " + count + " acks");
-            }
-            quorum.counts.push_back({nodesOf(voters), world_.quorum(voters), text});
-            // Without its entry, a count of acknowledgments would look like lost votes.
-            if (isJoint || isCopies)
-                quorum.counts.back().brief =
-                    isJoint ? text : "#" + index + revealing(votesFact, ": " + count);
-            quorum.brief += revealing(votesFact, quorum.brief.empty() ? count : ", " + count);
-            quorum.description += revealing(votesFact, ", " + count + (isJoint ? ' ' + which : ""));
+            const int count = (decision.members & voters).size();
+            const int needed = world_.quorum(voters);
+            const auto wording = [&](const std::string& counted) {
+                const bool hasVerdict = *verdict != '\0' && which.empty();
+                const std::string text =
+                    hasVerdict ? counted + verdict : towardGoal(counted, needed).text;
+                return which + revealing(votesFact, text, many);
+            };
+            const Phrase text = wording(text::count(count, one, many));
+            quorum.description += (quorum.counts.empty() ? ": " : "; ") + text;
+            quorum.counts.push_back(
+                {nodesOf(voters), needed, text, wording(std::to_string(count))});
         };
-        if (isJoint) addCount(configuration.old(), "old");
-        addCount(configuration.members(), isJoint ? "new" : noun);
+        if (configuration.joint()) addCount(configuration.old(), "old: ");
+        addCount(configuration.members(), configuration.joint() ? "new: " : "");
         quorum.description += '.';
     }
 

@@ -26,7 +26,7 @@ std::vector<Placement> clusterPlacements(const Room& room, bool isOpenEnded) {
     constexpr Size preferredAlone{700, 470};
     constexpr Size preferredWide{560, 340};
     constexpr Size preferredTall{420, 470};
-    constexpr Size preferredOpenEnded{560, 520};  // the full height, with the logs beside it
+    constexpr Size preferredOpenEnded{520, 410};
     constexpr double heightWithLogs = 280;
     constexpr double logRowHeight = 20;
     constexpr double largeRingHeight = 260;
@@ -83,6 +83,7 @@ Panel liveLogsPanel(const Scene& scene, const ViewState& view) {
     Panel logs = tablePanel("logs", liveLogTable(scene, isPointedAt, view.needs.spareRoom), view,
                             PanelKind::table);
     if (scene.room.last == 0 && view.needs.textPanels) logs.draw = addEmptyNote;
+    if (isHiddenNotation(view, notation::log)) logs.draw = [](Figure&, const Rect&) {};
     return logs;
 }
 
@@ -127,7 +128,9 @@ Scene logScene(const Scene& scene, const Instant& instant) {
 
 Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene{moment, view.firstColumn, roomFor(*moment.after, view.reserved)};
-    const auto servers = std::make_shared<const ServerGraph>(describeCluster(moment, scene));
+    const Scene logs = logScene(scene, view.instant);
+    const auto servers = std::make_shared<ServerGraph>(describeCluster(moment, scene, logs));
+    servers->reservesLogs = scene.room.last > 0 || view.needs.spareRoom;
     Panel cluster = serverGraphPanel(
         "cluster", servers, clusterPlacements(scene.room, view.needs.spareRoom), moment, view);
     if (view.needs.still) return raftFrame(cluster, scene, view);
@@ -142,7 +145,7 @@ Diagram raftDiagram(const Moment& moment, const ViewState& view) {
     }
     return {quietWords(scene.after),
             describe(scene.after),
-            {cluster, liveLogsPanel(logScene(scene, view.instant), view),
+            {cluster, liveLogsPanel(logs, view),
              stillServerGraphPanel("cluster", servers, moment, view),
              stillTablePanel("logs", logTable(scene, false), view), statesPanel(scene, view),
              electionQuorumsPanel(scene, view), indexesPanel(scene, view)}};
@@ -202,6 +205,7 @@ void addTo(FigureCatalog& catalog) {
           snapshotFact, configFact, matchFact, nextFact})
         topic.stateFacts.emplace_back(fact);
     topic.drawsBlanks = true;
+    topic.notation = {notation::term, notation::log, notation::timer, notation::tally};
     topic.editor = editor();
     catalog.add(std::move(topic));
 }
@@ -215,13 +219,6 @@ Icon server(Look look, const char* name) {
         addRoleShape(mark, role, 19);
         mark.label("name", name, {}, size::body, Weight::bold,
                    role.isLeader ? role.ink.on() : Ink::text);
-    };
-}
-
-Icon staleLeader() {
-    return [](Mark& mark) {
-        addServerShape(mark, {.role = roleLook(Look::leader), .staleFact = votesFact}, 19, {});
-        mark.label("name", "S1", {}, size::body, Weight::bold, Ink::text);
     };
 }
 
@@ -264,15 +261,15 @@ Figure legend(Size room) {
               {"Pre-candidate", "requests pre-votes", server(Look::precandidate, "S2")},
               {"Candidate", "requests votes", server(Look::candidate, "S2")},
               {"Leader", "accepts and replicates commands", server(Look::leader, "S3")},
-              {"Stale leader", "can no longer get a majority", staleLeader()},
-              {"Down", "its term, vote, and log stay on disk", server(Look::down, "S4")},
-              {"Timer", "time until an election or heartbeat", timerIcon(Ink::follower)},
+              {"Crashed", "its term, vote, and log stay on disk", server(Look::down, "S4")},
+              {"Timer", "time until it starts an election", timerIcon(Ink::follower)},
               {"Tally", "a majority fills it up to the bar", addTallyIcon},
               {"Thick link", "this server has been counted", lineIcon(ownerInk(0), 3.4)}}},
             {"MESSAGES",
              {{"RequestVote", "sent by a candidate", packetIcon(PacketLook::request, ownerInk(1))},
-              {"AppendEntries", "entries or a heartbeat from a leader",
+              {"AppendEntries", "entries from a leader",
                packetIcon(PacketLook::request, Ink::follower)},
+              {"Heartbeat", "AppendEntries without entries", heartbeatIcon()},
               {"Accepted", "vote granted or entries stored",
                packetIcon(PacketLook::yes, Ink::follower)},
               {"Rejected", "vote denied or entries rejected",

@@ -44,11 +44,16 @@ struct Scene : StepOf<protocol::World> {
     bool joined(ServerId id) const { return id.index >= before.servers.size(); }
 };
 
-ServerGraph describeCluster(const Moment& moment, const Scene& scene);
+// The logs may lag behind the rest of the step.
+ServerGraph describeCluster(const Moment& moment, const Scene& scene, const Scene& logs);
+std::function<void(Mark&)> heartbeatIcon();
 std::vector<Quorum> quorumsAt(const Moment& moment);
 // Whether the server has the entry that was committed at this index.
 bool storesCommitted(const protocol::World& world, const protocol::Server& server,
                      protocol::Index index);
+
+Phrase describeEntry(const Scene& scene, const protocol::Server& server, protocol::Index index);
+std::string describeDiscarded(const Scene& scene, ServerId id, protocol::Index index);
 
 // A table with a row for each server, and no cells yet.
 Table serverRows(const Scene& scene, const char* kind);
@@ -123,5 +128,7 @@ Look lookOf(const protocol::World& world, ServerId id);
 // A leader is stale once a later term has a leader, or too many voters have moved on.
 bool isStaleLeader(const protocol::World& world, const protocol::Server& server);
 RoleLook roleLook(Look look);
+// The color of a candidate, its messages and its voters.
+Ink candidateInk(std::size_t server);
 
 }  // namespace lockstep::figures::raft

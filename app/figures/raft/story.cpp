@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "figures/kit/owner_ink.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/raft/scene.h"
 #include "raft/events.h"
@@ -29,8 +28,9 @@ void styleStoryMessage(SequenceMessage& message, const MessageView& view, const 
     };
     const bool answersHeartbeat = std::exchange(message.isHeartbeat, false);
     // An election's messages have their candidate's color, and all others are neutral.
-    message.ink = std::holds_alternative<protocol::RequestVote>(body) ? ownerInk(view.from.index)
-                  : std::holds_alternative<protocol::VoteReply>(body) ? ownerInk(view.to.index)
+    message.ink = std::holds_alternative<protocol::RequestVote>(body)
+                      ? candidateInk(view.from.index)
+                  : std::holds_alternative<protocol::VoteReply>(body) ? candidateInk(view.to.index)
                                                                       : Ink::follower;
     if (const auto* request = std::get_if<protocol::RequestVote>(&body)) {
         message.name = request->preVote ? "PreVote" : "RequestVote";
@@ -127,7 +127,7 @@ void addStoryVote(SequenceEvent& event, const Event& one, const StepOf<protocol:
         event.reason = storyText(votesFact, denialReason(one, step));
     } else if (one.kind == &kinds.electionStarted) {
         event.answer = Answer::campaigns;
-        event.ink = ownerInk(event.lane);
+        event.ink = candidateInk(event.lane);
         event.caption = {{storyText(roleFact, "candidate"), event.ink},
                          {storyText(termFact, termWords(server.currentTerm)), event.ink}};
         event.opens = {termTitle(server.currentTerm)};
@@ -190,7 +190,7 @@ Ink voteHolder(const AnyWorld& any, ServerId id) {
     const auto& world = any.as<protocol::World>();
     const protocol::Server& server = world.server(id);
     if (server.role == protocol::Role::leader && !isStaleLeader(world, server)) return Ink::leader;
-    return server.votedFor ? ownerInk(server.votedFor->index) : Ink();
+    return server.votedFor ? candidateInk(server.votedFor->index) : Ink();
 }
 
 void styleStoryLanes(Sequence& story, const AnyWorld& any) {

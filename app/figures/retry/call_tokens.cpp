@@ -25,7 +25,8 @@ TokenLook CallTokens::lookOf(std::int64_t call, std::int64_t attempt) const {
     return {.id = world.settings.hedge ? ItemId(kind, call, attempt) : ItemId(kind, call),
             .text = hasText ? std::to_string(call) : "",
             .description = fmt::format("Call {}", call) +
-                           revealing("attempts", fmt::format(", attempt {}", attempt)) + '.'};
+                           revealing("attempts", fmt::format(", attempt {}", attempt)) + '.',
+            .isNumbered = true};
 }
 
 TokenLook CallTokens::lookOf(const core::Attempt& attempt) const {

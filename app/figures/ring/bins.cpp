@@ -385,8 +385,9 @@ private:
                    Weight::regular, Ink::text)
             .reveals = kind_ == BinsKind::alone && cell_ ? ownerFact : "keys.SERVER";
         const std::string number = text::grouped(chips.replicas);
-        const std::string replicas = firstThatFits(
-            {"+ " + counted(chips.replicas, "replica"), '+' + number}, pitch_ - 2, size::small);
+        const std::string replicas =
+            firstThatFits({"+ " + counted(chips.replicas, "replica"), '+' + number},
+                          std::min(pitch_, oldPitch_) - 2, size::small);
         const Point below{0, counts_.y + counts_.stagger + textRow};
         if (cell_ && chips.replicas > 0 && hasReplicas())
             addMuted(mark, "replicas", replicas, below).reveals = replicasFact;

@@ -30,7 +30,8 @@ bool isStalled(const World& world) { return world.stalledUntil > world.cluster.n
 TokenLook jobLook(std::int64_t number) {
     return {.id = {"job", number},
             .text = std::to_string(number),
-            .description = fmt::format("Job {}.", number)};
+            .description = fmt::format("Job {}.", number),
+            .isNumbered = true};
 }
 
 Station::Token jobToken(const World& world, core::Slot slot) {
