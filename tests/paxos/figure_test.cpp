@@ -145,7 +145,7 @@ TEST(PaxosFigure, ThePhaseStripAndTheRejectMessageSayWhyABallotFailed) {
     EXPECT_THAT(messageLabels(pictureOf(lab)), Contains("Reject 1.P1 < 1.P2"));
     lab.plays("deliver accept P1->A3\ndeliver nack A3->P1");
     const auto figure = pictureOf(lab);
-    EXPECT_EQ(written(figure, "phases/1.P1/1b", "text"), "P1 counted 2 of 3");
+    EXPECT_EQ(written(figure, "phases/1.P1/1b", "text"), "P1 counted 2, needs 2");
     EXPECT_EQ(written(figure, "phases/1.P1/2a", "text"), "Sent with value x");
     EXPECT_EQ(written(figure, "phases/1.P1/2b", "text"), "Rejected");
 }

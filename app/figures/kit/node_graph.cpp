@@ -248,12 +248,12 @@ private:
         constexpr int upperLeft = 300;
         const Rect card = grown(node.plate, 3);
         std::vector<Point> spots;
-        for (const double gap : {14.0, 24.0, 40.0}) {
+        for (const double gap : {0.0, 10.0, 26.0}) {
             for (int degrees = upperLeft; degrees < upperLeft + 360; degrees += turn) {
-                Point spot = onCircle({}, node.radius + gap, degrees);
+                Point spot = onCircle({}, node.radius + sideLetterSize.width, degrees);
                 while (contains(card, Point()) && overlap(card, around(spot, sideLetterSize)))
                     spot = spot + unit(spot);
-                spots.push_back(node.center + spot);
+                spots.push_back(node.center + spot + unit(spot) * gap);
             }
         }
         const auto isAcross = [&](Point spot) {

@@ -87,9 +87,11 @@ public:
     bool isNearCutLink(Point point) const {
         if (nodes_.size() > maxFullyLinked) return true;
         for (std::size_t a = 0; a < nodes_.size(); ++a) {
-            for (std::size_t b = 0; b < a; ++b)
-                if (groupOf(a) != groupOf(b) && distanceToSegment(point, centerOf(a), centerOf(b)) <
-                                                    nodes_[a]->radius + linkHalfWidth)
+            const Rect& plate = nodes_[a]->plate;
+            const double reach = std::max(nodes_[a]->radius, plate.height / 2) + linkHalfWidth;
+            for (std::size_t b = 0; b < nodes_.size(); ++b)
+                if (groupOf(a) != groupOf(b) &&
+                    distanceToSegment(point, centerOf(a), centerOf(b)) < reach)
                     return true;
         }
         return false;

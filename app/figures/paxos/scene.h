@@ -106,7 +106,7 @@ enum class Reply : std::uint8_t { promise, acceptance };
 int quorumSize(const protocol::World& world, Reply reply);
 std::string_view countFact(Reply reply);
 std::string_view quorumFact(Reply reply);
-// "1 of 3" and "P1 heard 1 of 3", out of all acceptors.
+// "1, needs 2" and "P1 heard 1, needs 2".
 Phrase shareText(const protocol::World& world, Reply reply, int count);
 Phrase heardText(const protocol::World& world, const std::string& who, Reply reply, int count);
 // "1 of 2 promises".

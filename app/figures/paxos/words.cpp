@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "figures/kit/tally.h"
 #include "figures/paxos/scene.h"
 
 #include <fmt/format.h>
@@ -127,8 +128,8 @@ std::string_view quorumFact(Reply reply) {
 }
 
 Phrase shareText(const World& world, Reply reply, int count) {
-    return revealing(countFact(reply), std::to_string(count), "?") +
-           revealing(quorumFact(reply), fmt::format(" of {}", world.memberCount()));
+    return towardGoal(revealing(countFact(reply), std::to_string(count), "?"),
+                      quorumSize(world, reply), quorumFact(reply));
 }
 
 Phrase heardText(const World& world, const std::string& who, Reply reply, int count) {
