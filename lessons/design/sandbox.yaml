@@ -283,7 +283,7 @@ rules:
         values: "{server}"
       - text: "else if there is room: wait"
         events: [design.queued]
-        values: ["{ahead} ahead at {server}", "{ahead} ahead"]
+        values: "{server}"
       - text: "else: reject the request"
         events: [design.dropped]
         values: "{server}"
