@@ -99,6 +99,13 @@ public:
             QAccessible::deleteAccessibleInterface(handle);
     }
 
+    // Setting the widget's description would make a screen reader say each sentence a second time.
+    QString text(QAccessible::Text kind) const override {
+        const bool isTitle = kind == QAccessible::Description && stage()->figure();
+        return isTitle ? QString::fromStdString(stage()->figure()->title)
+                       : QAccessibleWidget::text(kind);
+    }
+
     int childCount() const override { return static_cast<int>(stage()->touchableMarks().size()); }
 
     QAccessibleInterface* child(int index) const override {

@@ -146,7 +146,6 @@ void Stage::show(std::shared_ptr<const Figure> figure, bool tween) {
     }
     fit();
     wakeTimer();
-    if (marks_->figure()) setAccessibleDescription(QString::fromStdString(marks_->figure()->title));
 }
 
 const Figure* Stage::figure() const { return marks_->figure(); }

@@ -96,7 +96,6 @@ Q_SIGNALS:
     // A right click, a long press or the Menu key. The id is empty for the background.
     void contextRequested(const QString& markId, std::optional<lockstep::drawing::Point> at);
     void groundClicked(lockstep::drawing::Point at);
-    void hintChanged(const QString& hint);
     // The figure has been replaced, zoomed or moved.
     void placed();
     void hovered(const QString& markId);

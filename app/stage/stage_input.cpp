@@ -266,7 +266,6 @@ void Stage::leaveEvent(QEvent* event) {
 void Stage::hover(const Target& target) {
     const Target before = std::exchange(hovered_, target);
     if (viewport()->cursor().shape() != target.cursor) viewport()->setCursor(target.cursor);
-    if (target.hint != before.hint) Q_EMIT hintChanged(target.hint);
     if (target.markId == before.markId) return;
     updateOverlay();
     Q_EMIT hovered(target.markId);

@@ -103,7 +103,8 @@ QPushButton[role="segment"]:hover { color: $accent; }
 QPushButton[role="entry"]:hover, QPushButton[role="segment"]:checked { background: $accentSoft;
     color: $accent; }
 QPushButton[role="entry"]:focus, QPushButton[role="segment"]:focus { border-color: $accent; }
-QWidget[role="actions"] > QPushButton { text-align: left; }
+QPushButton[role="link"]:checked { background: $accentSoft; }
+QPushButton[state="next"], QPushButton[state="next"]:focus { padding: 0; font-size: {14}; }
 QPushButton[isLarge="true"] { font-size: {14.5}; min-height: {30}; }
 QPushButton[hasChevron="true"] { padding-right: {25}; }
 QPushButton[hasChevron="true"]:focus { padding-right: {24}; }

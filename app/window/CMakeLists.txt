@@ -23,9 +23,9 @@ add_library(lockstep_window STATIC
     panels/invariant_lights.cpp panels/scenario_chooser.cpp widgets/command_button.cpp
     next/asker.cpp next/card.cpp
     panels/action_bar.cpp panels/action_line.cpp panels/charts_panel.cpp panels/code_panel.cpp
-    panels/explore_page.cpp panels/fact_panels.cpp panels/failure_bar.cpp panels/header_bar.cpp
+    panels/explore_page.cpp panels/fact_panels.cpp panels/cue_controls.cpp panels/header_bar.cpp
     panels/invariant_editor.cpp
-    panels/lesson_bar.cpp panels/log_panel.cpp panels/narration_bar.cpp
+    panels/lesson_bar.cpp panels/log_panel.cpp panels/settings_menu.cpp
     panels/preset_row.cpp panels/rule_views.cpp panels/rules_panel.cpp panels/set_up_bars.cpp
     panels/settings_panel.cpp panels/side_panel.cpp
     panels/session_panel.cpp panels/space_time_view.cpp panels/status_line.cpp

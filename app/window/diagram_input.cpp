@@ -138,7 +138,7 @@ void DiagramInput::openMenu(const QString& markId, At at) {
     activate(markId, at).openMenu(markId.toStdString(), at, selectedServers());
     // A presentation and a goal have no Set up switch.
     auto* menu = qobject_cast<QMenu*>(forms_.widget());
-    if (!menu || !markId.isEmpty() || session_.isSettingUp() || !canSetUp()) return;
+    if (!menu || !markId.isEmpty() || session_.isSettingUp() || !offersSetUp || !canSetUp()) return;
     menu->addSeparator();
     menu->addAction(tr("Set up the starting state"), this, &DiagramInput::toggleSetUp);
     menu->move(menu->x(),

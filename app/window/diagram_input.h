@@ -37,6 +37,8 @@ public:
     // Leaving Set up starts a new run only if the draft has been edited.
     void toggleSetUp();
 
+    bool offersSetUp = true;  // in the menu of the background
+
 private:
     using At = std::optional<drawing::Point>;
 

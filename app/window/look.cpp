@@ -102,11 +102,10 @@ QFont Look::code(double size, int weight) const {
 void Look::warmFonts() const {
     QPixmap page(1, 1);
     QPainter painter(&page);
-    // The fonts of the narration and of the Rules panel, whose text changes at every step.
+    // The fonts of the Rules panel, whose text changes at every step.
     for (const QFont& font :
          {code(11), code(12), code(12, QFont::Bold), code(13), code(13, QFont::Bold), words(12.5),
-          words(13), words(12, QFont::DemiBold), words(15.5, QFont::DemiBold),
-          words(18, QFont::DemiBold)}) {
+          words(13), words(12, QFont::DemiBold), words(15.5, QFont::DemiBold)}) {
         painter.setFont(font);
         theme::warmLetters(painter);
     }

@@ -20,7 +20,6 @@
 #include "window/live_lesson.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"
-#include "window/panels/failure_bar.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/status_line.h"
@@ -79,7 +78,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
     catchingUp->follow(lastRuns_->keeper().opening());
     notices_ = new NoticeArea(*static_cast<QBoxLayout*>(centralWidget()->layout()), 1,
                               {saveWarning_, banner_, &lastRuns_->offer(), catchingUp});
-    notices_->prefer(*workspace_->failure().parentWidget());
+    notices_->prefer(workspace_->messages());
     connectParts();
     connectLearning();
     connectCourses();
@@ -176,7 +175,7 @@ void MainWindow::buildFigureScreens() {
     connect(screens, &FigureScreens::lectureMenuOpening, author_.get(), &Author::fillFigureMenu);
     connect(screens, &FigureScreens::newRunRequested, this, [this] {
         chooseTopic(tr("Choose a topic for your figure"), [this](const TopicInterface& topic) {
-            startTopic(topic, false);
+            startTopic(topic);
             if (isInWorkspace()) figureScreens_->prepareNewRun();
         });
     });
@@ -196,19 +195,17 @@ void MainWindow::buildSections() {
             [this](const TopicInterface* topic) { startTopic(*topic); });
     connect(sections_.get(), &Sections::liveDemoRequested, this, [this] {
         chooseTopic(tr("Choose a topic to present"), [this](const TopicInterface& topic) {
-            startTopic(topic, false);
+            startTopic(topic);
             presenting_->start();
         });
     });
 }
 
 void MainWindow::buildCompareMode() {
-    compare_ = std::make_unique<CompareMode>(
-        CompareMode::Parts{*pages_, session_, figures_, look_, settings_, *banner_, *header_,
-                           *files_, [this](QWidget* page) { leaveRunFor(page); },
-                           [this](const TopicInterface* topic) {
-                               topic ? startTopic(*topic, false) : enterWorkspace();
-                           }});
+    compare_ = std::make_unique<CompareMode>(CompareMode::Parts{
+        *pages_, session_, figures_, look_, settings_, *banner_, *header_, *files_,
+        [this](QWidget* page) { leaveRunFor(page); },
+        [this](const TopicInterface* topic) { topic ? startTopic(*topic) : enterWorkspace(); }});
     compare_->onMakeFigure = [this] {
         session::CompareController& comparison = compare_->controller();
         figureScreens().startFromChart(comparison.findings(),
@@ -249,9 +246,7 @@ void MainWindow::connectParts() {
     connect(trials_, &Trials::finished, lessonPanel_, &LessonPanel::focusPage);
     for (const LessonPage* page : {&lessonPanel_->page(), &studyPage_->page()})
         connect(page, &LessonPage::beliefAsked, this, &MainWindow::showBeliefs);
-    connect(workspace_, &Workspace::faceChanged, this, [this](Workspace::Face face) {
-        session_.lesson().setSandboxOpen(face != Workspace::Face::lesson);
-    });
+    connect(workspace_, &Workspace::inspectShown, header_, &HeaderBar::setInspecting);
     connect(workspace_, &Workspace::faceChanged, header_,
             [this](Workspace::Face face) { header_->setPlain(face == Workspace::Face::lesson); });
     lessonPanel_->showScenes();
@@ -352,12 +347,12 @@ void MainWindow::switchTopic(const QString& id) {
     const TopicInterface& topic = *catalog_.find(id.toStdString());
     if (session_.isSettingUp()) session_.setUp().cancel();
     if (!author_->isEditing()) return startTopic(topic);
-    session_.run().tell(session_.sandbox().openTopic(topic, !look_.reducedMotion()));
+    session_.run().tell(session_.sandbox().openTopic(topic));
 }
 
 void MainWindow::newLecture() {
     chooseTopic(tr("Choose a topic for your lecture"), [this](const TopicInterface& topic) {
-        startTopic(topic, false);
+        startTopic(topic);
         if (session_.hasRun()) author_->newLecture();
     });
 }
@@ -367,11 +362,11 @@ bool MainWindow::showsTopic(const TopicInterface& topic) const {
            !session_.lesson().showsPage();
 }
 
-void MainWindow::startTopic(const TopicInterface& topic, bool playing) {
+void MainWindow::startTopic(const TopicInterface& topic) {
     const bool isSwitch = session_.hasRun() && &session_.timeline().topic() != &topic;
     std::string error;
     if (showsTopic(topic) || !lastRuns_->keeper().resume(topic))
-        error = session_.sandbox().openTopic(topic, playing && !look_.reducedMotion());
+        error = session_.sandbox().openTopic(topic);
     if (!error.empty()) return banner_->complain(QString::fromStdString(error));
     if (isSwitch) lastRuns_->offer().clear();  // the other topic will resume where it was left
     showOpened();

@@ -90,8 +90,8 @@ public:
     // Returns to the workspace as it was left, which may be the lesson or the editor.
     void enterWorkspace();
     // Resumes the topic in the sandbox. If it is new or already on screen, its first scenario
-    // opens instead, and plays unless motion is reduced.
-    void startTopic(const TopicInterface& topic, bool playing = true);
+    // opens instead.
+    void startTopic(const TopicInterface& topic);
     void play();
     // Asks for a topic, and opens the editor on it.
     void newLecture();
@@ -130,6 +130,8 @@ private:
     void showOpened();
     void switchTopic(const QString& id);
     void openLesson(const QString& id);
+    // For the link in a callout, which names a lesson or else a topic.
+    void openLessonOrCourse(const QString& id);
     void keepSettings();
 
     const Catalog& catalog_;

@@ -20,6 +20,7 @@
 #include "window/start_page.h"
 #include "window/study/beliefs.h"
 #include "window/study/page.h"
+#include "window/tour_panel.h"
 #include "window/widgets/banner.h"
 #include "window/workspace.h"
 
@@ -47,10 +48,9 @@ void MainWindow::connectLearning() {
             [this](const QString& topic, const QString& scenario) {
                 const std::string id = topic.toStdString();
                 const std::size_t index = lesson::findScenario(id, scenario.toStdString()).index;
-                const bool plays = !look_.reducedMotion();
                 session::SandboxController& sandbox = session_.sandbox();
-                std::string error = sandbox.openTopic(*catalog_.find(id), plays && index == 0);
-                if (error.empty() && index > 0) error = sandbox.openScenario(index, plays);
+                std::string error = sandbox.openTopic(*catalog_.find(id));
+                if (error.empty() && index > 0) error = sandbox.openScenario(index);
                 error.empty() ? showOpened() : banner_->complain(QString::fromStdString(error));
             });
     connect(lessonPanel_, &LessonPanel::summaryAsked, this, [this](const QString& topic) {
@@ -61,6 +61,11 @@ void MainWindow::connectLearning() {
     session_.diagram().courseRequested.subscribe([this](const std::string& topic) {
         callQueued(this, [this, topic] { showLessons(QString::fromStdString(topic)); });
     });
+    for (Session* shown : {&session_, &startPage_->tour().session()}) {
+        shown->presenter().lessonRequested.subscribe([this](const std::string& id) {
+            callQueued(this, [this, id] { openLessonOrCourse(QString::fromStdString(id)); });
+        });
+    }
     connect(&session_, &Session::lessonChanged, this, [this] {
         const bool isInLesson = session_.lesson().isOnPage() && lessonPanel_->hasLesson();
         header_->setSubtitle(isInLesson ? subtitleOf(*lessonPanel_->lesson()) : QString());
@@ -68,6 +73,8 @@ void MainWindow::connectLearning() {
 }
 
 void MainWindow::connectStartPage() {
+    connect(&startPage_->tour().session(), &Session::told, banner_,
+            [this](const QString& message) { banner_->inform(message); });
     connect(startPage_, &StartPage::searchRequested, this, [this](const QString& query) {
         showLessons();
         learnPage_->search()->setText(query);
@@ -166,6 +173,10 @@ void MainWindow::openLesson(const QString& id) {
     if (!why.isEmpty()) return banner_->complain(why);
     enterWorkspace();
     lessonPanel_->focusTitle();
+}
+
+void MainWindow::openLessonOrCourse(const QString& id) {
+    catalog_.find(id.toStdString()) ? showLessons(id) : openLesson(id);
 }
 
 void MainWindow::showBeliefs(const QString& first) {

@@ -47,7 +47,8 @@ Session::Session(const Catalog& catalog, QObject* parent)
         Q_EMIT playbackChanged();
     });
 
-    playback().spotlightChanged.subscribe([this] { Q_EMIT spotlightChanged(); });
+    playback().cueChanged.subscribe([this] { Q_EMIT cueChanged(); });
+    presenter().changed.subscribe([this] { Q_EMIT presenterChanged(); });
     run().message.subscribe(
         [this](const std::string& text) { tell(QString::fromStdString(text)); });
     run().replaced.subscribe([this] {
@@ -81,9 +82,25 @@ Session::Session(const Catalog& catalog, QObject* parent)
     lesson().runLeft.subscribe([this](const session::LeftRun& left) {
         if (!sandbox().isUnchangedScenario(*left.timeline)) Q_EMIT runLeft(left);
     });
+    watchStageBar();
 }
 
 Session::~Session() { savedFiles_->setReportListener({}); }
+
+void Session::watchStageBar() {
+    setUpDelay(stageBarTimer_, 0, this, [this] {
+        if (hasRun()) Q_EMIT stageBarChanged();
+    });
+    const auto schedule = [this] { stageBarTimer_.start(); };
+    for (const auto signal :
+         {&Session::runChanged, &Session::playbackChanged, &Session::cueChanged})
+        connect(this, signal, this, schedule);
+    // The steps between two cues change nothing in it.
+    connect(this, &Session::moved, this, [this, schedule] {
+        if (playback().mode() == session::Playback::Mode::paused) schedule();
+    });
+    run().acted.subscribe(schedule);
+}
 
 void Session::setRunBorrowed(const QObject* editor, bool isBorrowed) {
     if (isBorrowed) {

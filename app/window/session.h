@@ -37,6 +37,8 @@ public:
     const session::SandboxController& sandbox() const { return simulation_.sandbox; }
     session::DiagramController& diagram() { return simulation_.diagram; }
     session::SetUpController& setUp() { return simulation_.setUp; }
+    session::Presenter& presenter() { return simulation_.presenter; }
+    const session::Presenter& presenter() const { return simulation_.presenter; }
     ReachThread& reach() { return reach_; }
     // Everything that this window autosaves goes through this.
     const std::shared_ptr<io::SavedFiles>& savedFiles() const { return savedFiles_; }
@@ -95,7 +97,11 @@ Q_SIGNALS:
     void moved(lockstep::session::Move move);
     void historyChanged();
     void playbackChanged();
-    void spotlightChanged();
+    void cueChanged();
+    // The cue or the progress may have changed. It is sent from the event loop, once for all the
+    // changes that one command makes.
+    void stageBarChanged();
+    void presenterChanged();
     void animationChanged();
     void timeShown(lockstep::Time time);
     void lessonChanged();
@@ -115,6 +121,7 @@ Q_SIGNALS:
 
 private:
     void runFramesIfNeeded();
+    void watchStageBar();
 
     std::shared_ptr<io::SavedFiles> savedFiles_ = makeBackgroundFiles();
     session::Simulation simulation_;
@@ -123,6 +130,7 @@ private:
     std::set<const QObject*> borrowers_;
     bool wasSettingUp_ = false;
     QString focusServer_;
+    QTimer stageBarTimer_;
     QTimer frameTimer_;
     QElapsedTimer sinceFrame_;
 };

@@ -59,18 +59,16 @@ QByteArray Settings::geometry() const { return store_.value("window/geometry").t
 void Settings::setGeometry(const QByteArray& geometry) { set(u"window/geometry"_s, geometry); }
 
 Settings::Layout Settings::layout() const {
-    // Versions up to 0.3.0 had two side columns, and the tabs Code (the default), State and Log.
-    const bool hadColumn =
-        store_.value("window/left", true).toBool() || store_.value("window/right", true).toBool();
+    // Versions up to 0.3.0 had the tabs Code (the default), State and Log.
     const int oldTab = store_.value("window/tab", 0).toInt();
     const int migratedTab = oldTab == 1 || oldTab == 2 ? oldTab + 1 : 0;
-    return {store_.value("sandbox/sidePanel", hadColumn).toBool(),
+    return {store_.value("sandbox/inspect", false).toBool(),
             store_.value("sandbox/chartsBeside", false).toBool(),
             store_.value("sandbox/tab", migratedTab).toInt()};
 }
 
 void Settings::setLayout(const Layout& layout) {
-    set(u"sandbox/sidePanel"_s, layout.sidePanel);
+    set(u"sandbox/inspect"_s, layout.inspect);
     set(u"sandbox/chartsBeside"_s, layout.chartsBeside);
     set(u"sandbox/tab"_s, layout.tab);
 }

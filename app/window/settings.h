@@ -9,7 +9,7 @@
 #include <QVariant>
 #include <optional>
 
-#include "session/playback/pacing.h"
+#include "session/playback/motion.h"
 #include "theme/theme.h"
 
 namespace lockstep::window {
@@ -36,7 +36,7 @@ public:
     void setGeometry(const QByteArray& geometry);
     // The sandbox's layout. `tab` is the index of a SidePanel::Tab.
     struct Layout {
-        bool sidePanel = true;
+        bool inspect = false;
         bool chartsBeside = false;
         int tab = 0;
     };

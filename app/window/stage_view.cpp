@@ -5,23 +5,18 @@
 #include <algorithm>
 #include <utility>
 
-#include "drawing/motion.h"
-#include "drawing/transform.h"
 #include "figures/picture.h"
 #include "figures/view.h"
-#include "session/stage/lesson_view.h"
+#include "session/playback/narration.h"
 #include "window/forms/form_view.h"
 #include "window/stage_menu.h"
+#include "window/widgets/announce.h"
 #include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
 namespace {
-
-// A picture for a smaller room than this would be unreadable: it is scaled instead.
-constexpr double narrowest = 420;
-constexpr double lowest = 320;
 
 // The leftmost column that a picture's table shows; 0 if it has none.
 std::uint32_t firstColumnOf(const drawing::Figure& figure) {
@@ -47,39 +42,10 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     stage_->setAccessibleName(tr("Diagram"));
     columnIn(this)->addWidget(stage_);
     stage_->viewport()->installEventFilter(this);
-    connect(&session_, &Session::moved, this, &StageView::moved);
-    connect(&session_, &Session::timeShown, this, [this](Time time) {
-        if (!look_.reducedMotion()) stage_->setTime(time.count());
-    });
-    connect(&session_, &Session::spotlightChanged, this, [this] { moved(session::Move::step); });
-    connect(&session_, &Session::animationChanged, this, [this] {
-        if (!look_.reducedMotion() || !session_.playback().isAnimating())
-            moved(session::Move::jump);
-    });
-    connect(&session_, &Session::pointed, this, &StageView::pointAt);
-    connect(&session_, &Session::askingChanged, this, [this] {
-        if (session_.lesson().isOnPage()) panelChoices_[lessonMode].reset();
-        startTransition();
-    });
+    session_.presenter().useFigures(figures);
+    connectSession();
     transition_.setSingleShot(true);
     connect(&transition_, &QTimer::timeout, this, [this] { rebuild(true); });
-    connect(&session_, &Session::focusChanged, this, [this] { rebuild(false); });
-    connect(&session_, &Session::runChanged, this, [this] {
-        applyTopicPace();
-        tableFirst_ = 0;
-        pointed_ = {};
-        const bool isSameTopic = std::exchange(topic_, &session_.topic()) == &session_.topic();
-        if (session_.sandbox().resetsPanels()) panelChoices_ = {};
-        panelChoices_[lessonMode].reset();
-        stage_->highlight({});
-        if (isSameTopic && session_.lesson().isOnPage() && !look_.reducedMotion())
-            startTransition();
-        // Each page of a lesson begins with nothing selected, and is seen whole.
-        if (!session_.lesson().isOnPage()) return;
-        stage_->clearSelection();
-        stage_->setFocusedMark({});
-        stage_->zoomToFit();
-    });
     connect(stage_, &stage::Stage::tableScrolled, this, &StageView::scrollTable);
     connect(&look_, &Look::changed, this, &StageView::applyLook);
     if (forms_) {
@@ -90,15 +56,57 @@ StageView::StageView(Session& session, const Look& look, const figures::FigureCa
     }
     // After the input, which opens the menu of the item.
     connect(stage_, &stage::Stage::contextRequested, this, &StageView::openMenu);
-    applyTopicPace();  // a lecture opens its first run before it has a view
     applyLook();
 }
 
-void StageView::applyTopicPace() {
-    const figures::TopicFigures* topic = topicFigures();
-    if (!topic) return;
-    session_.playback().setTopicSpeed(topic->pace);
-    session_.playback().setStepTimer(topic->timeStep, topic->followsClock);
+void StageView::connectSession() {
+    connect(&session_, &Session::moved, this, &StageView::moved);
+    connect(&session_, &Session::timeShown, this, [this](Time time) {
+        if (!look_.reducedMotion()) stage_->setTime(time.count());
+    });
+    for (const auto signal : {&Session::cueChanged, &Session::presenterChanged})
+        connect(&session_, signal, this, [this] { moved(session::Move::step); });
+    for (const auto signal : {&Session::stageBarChanged, &Session::presenterChanged})
+        connect(&session_, signal, this, &StageView::readAloud);
+    connect(&session_, &Session::animationChanged, this, [this] {
+        if (!look_.reducedMotion() || !session_.playback().isAnimating())
+            moved(session::Move::jump);
+    });
+    connect(&session_, &Session::pointed, this, &StageView::pointAt);
+    connect(&session_, &Session::askingChanged, this, &StageView::startTransition);
+    // Leaving a lesson's page or returning to it decides who speaks.
+    connect(&session_, &Session::lessonChanged, this, &StageView::noticeFigureChange);
+    connect(&session_, &Session::focusChanged, this, [this] { rebuild(false); });
+    connect(&session_, &Session::runChanged, this, &StageView::noticeRun);
+}
+
+void StageView::noticeRun() {
+    const bool isSameTopic = std::exchange(topic_, &session_.topic()) == &session_.topic();
+    announced_ = {};
+    stage_->highlight({});
+    if (!session_.lesson().isOnPage()) return;
+    if (isSameTopic && !look_.reducedMotion()) startTransition();
+    // Each page of a lesson begins with nothing selected, and is seen whole.
+    stage_->clearSelection();
+    stage_->setFocusedMark({});
+    stage_->zoomToFit();
+}
+
+// A lesson has no callout, so a step by hand is described only to those who cannot see it.
+void StageView::readAloud() {
+    if (!isVisible() || !forms_ || !forms_->isActive() || session_.isSettingUp()) return;
+    const session::Cue* cue = session_.presenter().cue();
+    if (!session_.presenter().speaks() && !session_.playback().isPlaying()) {
+        const lesson::View page = session_.lesson().view();
+        const bool isSecret = page.isAsking || page.work || page.findings;
+        if (!isSecret && !session::hidesFlaws(page)) cue = session_.playback().cue();
+    }
+    if (!cue) return void(announced_ = {});
+    const bool isWhy = session_.presenter().isWhyOpen() && !cue->reason.empty();
+    const bool isNew = announced_ != std::pair(cue->step, cue->sentence);
+    announced_ = {cue->step, cue->sentence};
+    if (isNew || isWhy)
+        announce(*this, QString::fromStdString(isWhy ? cue->reason : cue->plainSentence()));
 }
 
 void StageView::connectInput() {
@@ -141,16 +149,10 @@ void StageView::noticeFigureChange() {
     }
 }
 
-const figures::TopicFigures* StageView::topicFigures() const {
-    if (liveFigures_ && liveFigures_->topic == session_.topic().id) return liveFigures_.get();
-    return session_.hasRun() ? figures_.find(session_.topic().id) : nullptr;
-}
-
 // Once the mouse is elsewhere, what has the keyboard or was clicked stays lit.
 void StageView::light(const QString& markId) {
     const drawing::ItemId id = stage_->itemOf(markId.isEmpty() ? stage_->focusedMark() : markId);
-    if (id == pointed_) return;
-    pointed_ = id;
+    if (std::exchange(session_.presenter().pointed, id) == id) return;
     if (!transition_.isActive()) refresh(false);
 }
 
@@ -173,205 +175,111 @@ void StageView::applyLook() {
     rebuild(false);
 }
 
-void StageView::setPresentationRoom(drawing::Size size,
-                                    const std::shared_ptr<const figures::TopicFigures>& live) {
-    const bool isNew = std::exchange(liveFigures_, live) != live;
-    if (std::exchange(presentationRoom_, size) != size || isNew) rebuild(false);
+void StageView::setSlideArea(drawing::Size size) {
+    if (std::exchange(slideArea_, size) != size) rebuild(false);
 }
 
-drawing::Size StageView::roomForFigure() const {
-    if (presentationRoom_) return *presentationRoom_;
-    const double scale =
-        look_.textSize() * std::max(figures::screenScale, look_.theme().textScale());
-    const double wide = stage_->viewport()->width() / scale;
-    const double high = stage_->viewport()->height() / scale;
-    // With larger text a low room scrolls. The picture keeps its width, to go up and down only.
-    if (look_.textSize() > 1 && high < lowest)
-        return {std::max(wide, narrowest), std::clamp(0.7 * wide, lowest, 1.5 * lowest)};
-    // The same shape as the room, so that the picture fills it.
-    const double grow =
-        std::max({1.0, narrowest / std::max(1.0, wide), lowest / std::max(1.0, high)});
-    return {wide * grow, high * grow};
+void StageView::setLiveFigures(const std::shared_ptr<const figures::TopicFigures>& live) {
+    if (std::exchange(session_.presenter().liveFigures, live) != live) moved(session::Move::jump);
 }
 
-std::optional<drawing::Figure> StageView::figureFor(drawing::Size size, bool caption) const {
-    const figures::TopicFigures* topic = topicFigures();
-    if (!topic) return std::nullopt;
-    return figures::buildFigure(*topic, session_.shownTimeline()->moment(),
-                                viewWithChosenPanels(size, caption));
+session::Viewport StageView::viewport() const {
+    if (slideArea_) return {.pixels = *slideArea_, .isSlide = true};
+    const QSizeF pixels = stage_->viewport()->size();
+    return {{pixels.width(), pixels.height()}, look_.textSize(), look_.theme().textScale()};
 }
 
-figures::View StageView::viewWithChosenPanels(drawing::Size size, bool caption) const {
-    if (session_.isSettingUp()) {
-        figures::View view{size, false};
-        view.state.hovered = pointed_;
-        return view;
-    }
-    figures::View view = viewFor(size, caption);
-    if (hasChosenPanels()) {
-        view.panels = shownPanels();
-        view.minScale = 0;
-    }
-    return view;
-}
-
-figures::View StageView::viewFor(drawing::Size size, bool caption) const {
-    figures::View view{size, caption};
-    view.state = viewState();
-    view.isSlide = presentationRoom_.has_value();
-    if (isSandbox_ && !session_.lesson().isOnPage()) view.minScale = 1;
-    // On a projector, legible text matters more than optional panels, unless a lesson needs them.
-    const bool isProjected = look_.theme().kind == theme::Kind::projector;
-    if (presentationRoom_ || (isProjected && !session_.lesson().isOnPage()))
-        view.minScale = figures::slideMinScale;
-    if (editorView_ && !editorView_->panels.empty()) view.minScale = 0;
-    session::applyLessonView(view, editorView_.value_or(session_.lesson().view()),
-                             session_.topic());
-    if (view.panels.empty() && !editorView_ && !session_.isSettingUp())
-        view.panels = session_.sandbox().panels();
-    if (view.panels.empty())
-        view.minScale = std::max(view.minScale, session::lessonMinScale / look_.textSize());
-    return view;
+std::optional<drawing::Figure> StageView::stillFigure(std::optional<drawing::Size> pixels) const {
+    if (!session_.presenter().topic()) return std::nullopt;
+    return session_.presenter().passiveFrame(pixels ? session::Viewport{*pixels} : viewport());
 }
 
 void StageView::setEditorView(std::optional<lesson::View> view) {
-    if (view == editorView_) return;
-    editorView_ = std::move(view);
+    if (view == session_.presenter().editorView) return;
+    session_.presenter().editorView = std::move(view);
     rebuild(false);
-}
-
-void StageView::setSandbox(bool isSandbox) {
-    isSandbox_ = isSandbox;
-    rebuild(false);
-}
-
-StageView::Mode StageView::mode() const {
-    return session_.isSettingUp() ? setUpMode : isSandbox_ ? sandboxMode : lessonMode;
-}
-
-std::pair<figures::TopicFigures, figures::View> StageView::automaticPicture() const {
-    if (session_.isSettingUp())
-        return {setUpPicture(*topicFigures()), session_.diagram().draftView()};
-    return {*topicFigures(), viewFor(roomForFigure(), false)};
-}
-
-std::vector<PanelChoice::Entry> StageView::panels() const {
-    if (!topicFigures()) return {};
-    const auto [topic, view] = automaticPicture();
-    const Moment moment = session_.shownTimeline()->moment();
-    return (editorView_ ? PanelChoice() : panelChoices_[mode()])
-        .list(diagramFor(topic, moment, view), view);
-}
-
-std::vector<std::string> StageView::shownPanels() const {
-    std::vector<std::string> names;
-    for (const PanelChoice::Entry& panel : panels())
-        if (panel.isShown) names.push_back(panel.name);
-    return names;
-}
-
-void StageView::showPanel(const std::string& name, bool shown) {
-    panelChoices_[mode()].set(name, shown);
-    rebuild(true);
-}
-
-void StageView::resetPanels() {
-    panelChoices_[mode()].reset();
-    rebuild(true);
 }
 
 void StageView::addPanelActions(QMenu& menu) {
+    session::Presenter& presenter = session_.presenter();
     const bool hasSeveral = shownPanels().size() > 1;
     // A panel that a question leaves out could show its answer.
-    const bool isAsking = mode() == lessonMode && !session_.diagram().isInteractive();
-    for (const PanelChoice::Entry& panel : panels()) {
+    const bool isAsking =
+        session_.lesson().showsLessonDiagram() && !session_.diagram().isInteractive();
+    for (const session::PanelChoice::Entry& panel : presenter.panels(viewport())) {
         QAction* entry = menu.addAction(QString::fromStdString(figures::panelTitle(panel.name)));
         entry->setCheckable(true);
         entry->setChecked(panel.isShown);
         entry->setEnabled(panel.isShown ? hasSeveral : panel.isDefault || !isAsking);
         connect(entry, &QAction::triggered, this,
-                [this, name = panel.name](bool on) { showPanel(name, on); });
+                [&presenter, name = panel.name](bool on) { presenter.showPanel(name, on); });
     }
     QAction* reset = menu.addAction(tr("Reset to default"));
-    reset->setEnabled(hasChosenPanels());
-    connect(reset, &QAction::triggered, this, &StageView::resetPanels);
+    reset->setEnabled(presenter.hasChosenPanels());
+    connect(reset, &QAction::triggered, this, [&presenter] { presenter.resetPanels(); });
 }
 
 std::pair<figures::TopicFigures, figures::View> StageView::picture() const {
-    auto [topic, view] = automaticPicture();
+    const session::Presenter& presenter = session_.presenter();
+    const bool isSetUp = session_.isSettingUp();
+    figures::View view = isSetUp ? session_.diagram().draftView() : presenter.view(viewport());
     view.panels.clear();
-    if (hasChosenPanels()) view.minScale = 0;
+    view.state.animation = {};
+    if (presenter.hasChosenPanels()) view.minScale = 0;
     if (!stage_->highlighted().isEmpty())
         view.highlights.push_back(stage_->highlighted().toStdString());
-    return {withPanels(std::move(topic), shownPanels()), std::move(view)};
-}
-
-drawing::Figure StageView::asShown(drawing::Figure figure) const {
-    return publish::asShown(std::move(figure), slide(), session_.run().shownTime(),
-                            session_.isSettingUp());
+    return {
+        withPanels(isSetUp ? setUpPicture(*presenter.topic()) : *presenter.topic(), shownPanels()),
+        std::move(view)};
 }
 
 ScreenView StageView::screenView() const {
-    if (!topicFigures()) return {{}, figures::plainFigures(session_.topic().id), slide()};
+    if (!session_.presenter().topic())
+        return {{}, figures::plainFigures(session_.topic().id), slide()};
     const auto [topic, view] = picture();
     ScreenView screen = publish::screenViewOf(topic, view, slide(), session_.run().shownTime(),
                                               session_.isSettingUp());
-    screen.hasChosenPanels = hasChosenPanels() && mode() == sandboxMode;
+    screen.hasChosenPanels = session_.presenter().hasChosenPanels() && !session_.isSettingUp() &&
+                             !session_.lesson().showsLessonDiagram();
     if (replaceScreenView_) replaceScreenView_(screen);
     return screen;
 }
 
 // The picture is taken now, because the run and the pointer may move while the menu is open.
 void StageView::openMenu(const QString& markId, std::optional<drawing::Point> at) {
-    if (!topicFigures() || !stage_->figure()) return;
+    const session::Presenter& presenter = session_.presenter();
+    if (!presenter.topic() || !stage_->figure()) return;
     const drawing::Point point = at.value_or(menuPointOf(*stage_, markId));
     showStageMenu(*stage_, forms_, point, [&](QMenu& menu) {
         const auto [topic, view] = picture();
         const Moment moment = session_.shownTimeline()->moment();
         figures::PanelFigure panel = buildPanelAt(topic, moment, view, point);
         // Some editors draw several cards in one panel.
-        const bool isEditor = session_.isSettingUp() && topicFigures()->editor.diagram;
+        const bool isEditor = session_.isSettingUp() && presenter.topic()->editor.diagram;
         if (isEditor) panel.figure = figures::cardAt(std::move(panel.figure), point);
-        const Picture taken{figures::cropped(asShown(panel.figure)), theme::Kind::print,
+        const drawing::Figure still = publish::asShown(
+            panel.figure, slide(), session_.run().shownTime(), session_.isSettingUp());
+        const Picture taken{figures::cropped(still), theme::Kind::print,
                             QString::fromStdString(session_.topic().id + '-' + panel.name)};
         const QString title = QString::fromStdString(figures::panelTitle(panel.name));
         addPictureActions(
             menu, isEditor ? tr("this panel") : tr("%1 panel").arg(title),
             [taken] { return taken; }, this);
         Q_EMIT menuOpening(menu);
-        if (!editorView_ && panels().size() > 1) addPanelActions(*menu.addMenu(tr("Panels")));
+        if (!presenter.editorView && presenter.panels(viewport()).size() > 1)
+            addPanelActions(*menu.addMenu(tr("Panels")));
     });
-}
-
-figures::ViewState StageView::viewState() const {
-    figures::ViewState state{roomOfPage(), tableFirst_, pointed_,
-                             session_.focusServer().toStdString()};
-    if (state.reserved.empty() && !presentationRoom_)
-        state.needs = figures::needsOf(figures::ShownIn::sandbox);
-    if (editorView_) return state;
-    state.spotlight = session_.playback().spotlight(session_.lesson().view());
-    if (!session_.isSettingUp())
-        state.instant = session_.playback().instant(session_.lesson().view());
-    return state;
 }
 
 slides::Slide StageView::slide() const {
     if (session_.isSettingUp()) return slides::slideOf(session_.shownTimeline(), {});
-    const lesson::View view = session_.lesson().view();
-    slides::Slide slide = slides::slideOf(session_.run().sharedTimeline(), view,
-                                          session_.playback().storyOnScreen(view));
-    slide.state = viewState();
+    slides::Slide slide =
+        slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
+    if (const session::Cue* cue = session_.presenter().cue())
+        slide.title = slide.caption = cue->plainSentence();
+    if (session_.presenter().topic()) slide.state = session_.presenter().view(viewport()).state;
+    slide.state.animation = {};
     return slide;
-}
-
-// The most that any step of the page needs: logs grow into room that is there.
-const figures::ReservedSpace& StageView::roomOfPage() const {
-    const figures::TopicFigures* topic = figures_.find(session_.topic().id);
-    const auto page = topic && topic->measure ? session_.lesson().pageAhead() : nullptr;
-    if (page == measured_) return room_;
-    measured_ = page;
-    room_ = page ? figures::spaceNeeded(*topic, *page) : figures::ReservedSpace();
-    return room_;
 }
 
 void StageView::moved(session::Move move) {
@@ -386,18 +294,12 @@ void StageView::startTransition() {
 }
 
 std::shared_ptr<const drawing::Figure> StageView::build() {
-    const figures::TopicFigures* topic = topicFigures();
-    if (!topic || width() < 40 || height() < 40) return nullptr;
+    session::Presenter& presenter = session_.presenter();
+    if (!presenter.topic() || width() < 40 || height() < 40) return nullptr;
     stale_ = false;
-    std::optional<figures::TopicFigures> chosen;
-    if (session_.isSettingUp() && hasChosenPanels())
-        topic = &chosen.emplace(withPanels(*topic, shownPanels()));
-    figures::View view = viewWithChosenPanels(roomForFigure(), false);
-    if (!session_.isSettingUp()) view.state.animation = session_.playback().animation();
-    if (look_.reducedMotion()) view.state.animation.steps.clear();
-    if (forms_ && forms_->isActive()) return session_.diagram().build(*topic, std::move(view));
-    return std::make_shared<const drawing::Figure>(
-        figures::buildFigure(*topicFigures(), session_.shownTimeline()->moment(), view));
+    presenter.selectedServer = session_.focusServer().toStdString();
+    if (forms_ && forms_->isActive()) return presenter.frame(viewport());
+    return std::make_shared<const drawing::Figure>(presenter.passiveFrame(viewport()));
 }
 
 void StageView::rebuild(bool tween) {
@@ -414,7 +316,8 @@ void StageView::refresh(bool tween) {
 void StageView::display(std::shared_ptr<const drawing::Figure> figure, bool tween) {
     const bool isRun = !session_.isSettingUp();
     stage_->setWheelZooms(isRun && !session_.lesson().showsLessonDiagram());
-    stage_->setTableScrolls(isRun && (tableFirst_ > 0 || firstColumnOf(*figure) > 1));
+    stage_->setTableScrolls(isRun &&
+                            (session_.presenter().firstColumn > 0 || firstColumnOf(*figure) > 1));
     // An animated diagram draws its own way from one step to the next.
     stage_->show(std::move(figure), tween && session_.playback().animation().steps.empty());
     const Time shown = session_.run().shownTime();
@@ -422,14 +325,15 @@ void StageView::display(std::shared_ptr<const drawing::Figure> figure, bool twee
 }
 
 void StageView::scrollTable(int columns) {
-    const std::uint32_t wanted = std::exchange(tableFirst_, 0);
-    const auto atEnd = figureFor(roomForFigure(), false);
+    std::uint32_t& first = session_.presenter().firstColumn;
+    const std::uint32_t wanted = std::exchange(first, 0);
+    const auto atEnd = stillFigure();
     if (!atEnd) return;
     const auto last = static_cast<int>(firstColumnOf(*atEnd));
     const int now = wanted > 0 ? std::min(static_cast<int>(wanted), last) : last;
     const int next = std::clamp(now + columns, 1, std::max(1, last));
     // At its end the table follows what comes.
-    tableFirst_ = next >= last ? 0 : static_cast<std::uint32_t>(next);
+    first = next >= last ? 0 : static_cast<std::uint32_t>(next);
     rebuild(true);
 }
 
@@ -442,6 +346,7 @@ bool StageView::eventFilter(QObject* watched, QEvent* event) {
 void StageView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (stale_) rebuild(false);
+    if (session_.hasRun()) readAloud();
 }
 
 void StageView::pointAt(const QStringList& markIds) {

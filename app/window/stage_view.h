@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows the session on a stage: builds the figure at each step, and moves it during playback.
+// Shows the presenter's frames on a stage, and says their sentences to screen readers.
 #pragma once
 
 #include <QElapsedTimer>
 #include <QTimer>
 #include <QWidget>
-#include <array>
 #include <functional>
 #include <memory>
 #include <optional>
 
 #include "figures/catalog.h"
 #include "publish/screen_view.h"
-#include "session/stage/panel_choice.h"
 #include "slides/slide.h"
 #include "stage/stage.h"
 #include "window/diagram_input.h"
@@ -40,10 +38,16 @@ public:
     }
     // Requires `forms`.
     DiagramInput& input() { return *input_; }
-    // Scrolls a table that is longer than its room, so many columns to the right.
+    // Scrolls a long table by this many columns to the right.
     void scrollTable(int columns);
 
-    std::optional<drawing::Figure> figureFor(drawing::Size size, bool caption) const;
+    session::Viewport viewport() const;
+    // In a presentation, the diagram has this size, in its own units.
+    void setSlideArea(drawing::Size size);
+    // The fixed layout of a live run on the projector, or null.
+    void setLiveFigures(const std::shared_ptr<const figures::TopicFigures>& live);
+    // The frame without its controls, at its size on screen or at another one.
+    std::optional<drawing::Figure> stillFigure(std::optional<drawing::Size> pixels = {}) const;
     // The current step as the stage shows it, for an export. Requires a run.
     slides::Slide slide() const;
     // For Copy and Export. Requires a run.
@@ -52,20 +56,10 @@ public:
     void setScreenViewOverride(std::function<void(ScreenView&)> replace) {
         replaceScreenView_ = std::move(replace);
     }
-    drawing::Size roomForFigure() const;
-    // In a presentation, the diagram has this size, in its own units, and may leave out panels.
-    // `live` replaces the topic's own figures.
-    void setPresentationRoom(drawing::Size size,
-                             const std::shared_ptr<const figures::TopicFigures>& live = {});
 
-    // The sandbox leaves out optional panels that would make text too small, unless the user
-    // chooses them. The choice lasts until the topic changes. Set up and a lesson's page have their
-    // own choices.
-    void setSandbox(bool isSandbox);
-    std::vector<PanelChoice::Entry> panels() const;
-    void showPanel(const std::string& name, bool shown);
-    void resetPanels();
-    bool hasChosenPanels() const { return !panelChoices_[mode()].isAutomatic() && !editorView_; }
+    std::vector<std::string> shownPanels() const {
+        return session_.presenter().shownPanels(viewport());
+    }
     // Adds a switch for each panel.
     void addPanelActions(QMenu& menu);
 
@@ -85,33 +79,24 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    enum Mode : std::uint8_t { sandboxMode, lessonMode, setUpMode, modeCount };
-
-    Mode mode() const;
-    // The topic and the view of the picture on screen, before the user's choice of panels.
-    std::pair<figures::TopicFigures, figures::View> automaticPicture() const;
-    std::vector<std::string> shownPanels() const;
+    // The topic with only the panels on screen, and their view, for a copy.
     std::pair<figures::TopicFigures, figures::View> picture() const;
-    drawing::Figure asShown(drawing::Figure figure) const;
     void openMenu(const QString& markId, std::optional<drawing::Point> at);
+    void connectSession();
     void connectInput();
-    const figures::TopicFigures* topicFigures() const;
+    void noticeRun();
     std::shared_ptr<const drawing::Figure> build();
     void display(std::shared_ptr<const drawing::Figure> figure, bool tween);
     void refresh(bool tween);
     void noticeFigureChange();
     void light(const QString& markId);
     void applyLook();
-    void applyTopicPace();
     void moved(session::Move move);
     void startTransition();
     void rebuild(bool tween);
     void pointAt(const QStringList& markIds);
+    void readAloud();
     bool isTaken(const QString& markId) const;
-    const figures::ReservedSpace& roomOfPage() const;
-    figures::ViewState viewState() const;
-    figures::View viewFor(drawing::Size size, bool caption) const;
-    figures::View viewWithChosenPanels(drawing::Size size, bool caption) const;
 
     Session& session_;
     const Look& look_;
@@ -123,20 +108,12 @@ private:
     QElapsedTimer sinceDragFrame_;
     std::function<bool(const QString&)> clickTaker_;
     std::function<bool(const QString&)> editorPicker_;
-    std::optional<lesson::View> editorView_;
     bool stale_ = true;
     QTimer transition_;
     const TopicInfo* topic_ = nullptr;  // of the run on screen
-    std::optional<drawing::Size> presentationRoom_;
-    std::shared_ptr<const figures::TopicFigures> liveFigures_;
-    bool isSandbox_ = false;
-    std::array<PanelChoice, modeCount> panelChoices_;
+    std::optional<drawing::Size> slideArea_;
     std::function<void(ScreenView&)> replaceScreenView_;
-    std::uint32_t tableFirst_ = 0;  // as ViewState has it
-    drawing::ItemId pointed_;       // the same
-    // The room that a lesson's page needs, and the page that it was measured on.
-    mutable figures::ReservedSpace room_;
-    mutable session::LessonFlow::PlayedPage measured_;
+    std::pair<Step, std::string> announced_;  // the cue's step and its words
 };
 
 }  // namespace lockstep::window

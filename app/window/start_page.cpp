@@ -10,7 +10,9 @@
 #include <utility>
 
 #include "lesson/start_content.h"
+#include "window/commands.h"
 #include "window/lesson/flow_layout.h"
+#include "window/panels/cue_controls.h"
 #include "window/tour_panel.h"
 #include "window/widgets/button_frame.h"
 #include "window/widgets/entry_button.h"
@@ -119,7 +121,8 @@ void StartPage::layOut() {
 
 void StartPage::restoreFocus() {
     const bool startsWithTour = !tour_->isHidden() && side_->parentWidget() != left_;
-    QWidget* first = startsWithTour ? static_cast<QWidget*>(tour_->proceedButton()) : learn_;
+    QWidget* first =
+        startsWithTour ? static_cast<QWidget*>(tour_->controls().nextButton()) : learn_;
     (lastChoice_ ? lastChoice_ : first)->setFocus();
 }
 
@@ -182,6 +185,13 @@ void StartPage::buildSide(const Catalog& catalog, const figures::FigureCatalog& 
     tour_ = new TourPanel(catalog, figures, look_, side_);
     connect(tour_, &TourPanel::lessonRequested, this, &StartPage::lessonAsked);
     connect(tour_, &TourPanel::sandboxRequested, this, &StartPage::topicAsked);
+    if (!tour_->isHidden()) {
+        CueControls& controls = tour_->controls();
+        connect(addPageAction(*this, tr("Next"), {u"next"_s}), &QAction::triggered, &controls,
+                &CueControls::pressNext);
+        connect(addPageAction(*this, tr("Back"), {u"previous"_s}), &QAction::triggered,
+                controls.backButton(), &QPushButton::click);
+    }
     auto* grid = new GroupedGrid(look_, {.minCardWidth = 100, .maxColumns = 5, .gap = 6}, side_);
     grid->beginGroup(tr("Try a topic in the sandbox"));
     for (const std::string& id : lesson::startContent().mainTopics) {

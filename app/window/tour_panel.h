@@ -1,23 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows session::TourController on the start page: a caption, the diagram and its buttons.
+// The start page's stage, which plays the first scenario of the first main topic.
 #pragma once
 
 #include <QFrame>
-#include <QLabel>
 #include <QPushButton>
-#include <optional>
 
 #include "figures/catalog.h"
-#include "session/start/tour_controller.h"
-#include "stage/input_handler.h"
+#include "window/forms/form_view.h"
 #include "window/look.h"
 #include "window/session.h"
 
 namespace lockstep::window {
 
+class CueControls;
 class StageView;
 
-class TourPanel final : public QFrame, private stage::InputHandler {
+class TourPanel final : public QFrame {
     Q_OBJECT
 
 public:
@@ -25,9 +23,9 @@ public:
               QWidget* parent);
     ~TourPanel() override;
 
-    const Session& session() const { return session_; }
-    QPushButton* proceedButton() { return proceed_; }
-    QPushButton* pauseButton() { return pause_; }
+    Session& session() { return session_; }
+    StageView& stage() { return *diagram_; }
+    CueControls& controls() { return *controls_; }
 
 Q_SIGNALS:
     void lessonRequested(const QString& id);
@@ -36,32 +34,16 @@ Q_SIGNALS:
 protected:
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void applyLook();
-    void showCaption();
-
-    // Only the servers take input, so a passing message cannot intercept a click.
-    std::optional<stage::Target> targetAt(drawing::Point at, double slop) const override;
-    std::optional<Marks> focusableMarks() const override;
-    bool press(drawing::Point, double) override { return false; }
-    void dragTo(drawing::Point) override {}
-    bool release(drawing::Point) override { return false; }
-    void cancelDrag() override {}
-    bool takesKey(const drawing::Mark&, const QKeyEvent&) const override { return false; }
-    void pressKey(const QString&, const QKeyEvent&) override {}
 
     const Look& look_;
     Session session_;
-    session::TourController tour_{session_.simulation()};
-    std::optional<bool> plays_;  // the user's choice, which overrides reduced motion
-    QLabel* headline_;
-    QLabel* detail_;
+    FormView forms_;
     StageView* diagram_;
-    QPushButton* proceed_;
-    QPushButton* lesson_;
-    QPushButton* sandbox_;
-    QPushButton* pause_;
+    CueControls* controls_;
 };
 
 }  // namespace lockstep::window

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "script/recording.h"
-#include "session/diagram/item_menu.h"
 #include "session/presentation/presentation_keys.h"
 #include "window/author/author.h"
 #include "window/builder/figure_screens.h"
@@ -26,7 +25,7 @@
 #include "window/panels/invariant_editor.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/log_panel.h"
-#include "window/panels/status_line.h"
+#include "window/panels/transport_bar.h"
 #include "window/presenting/presenting.h"
 #include "window/program/program_actions.h"
 #include "window/runs/last_runs.h"
@@ -34,6 +33,7 @@
 #include "window/runs/run_files.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
+#include "window/widgets/command_button.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/roles.h"
 #include "window/widgets/sheet.h"
@@ -42,6 +42,16 @@
 namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+// A menu entry has room for a refusal's first sentence, after its label.
+QString asClause(const char* refusal) {
+    const QString sentence = QString::fromUtf8(refusal).section(u'.', 0, 0);
+    return sentence.left(1).toLower() + sentence.mid(1);
+}
+
+}  // namespace
 
 WindowCommands::WindowCommands(const Parts& parts)
     : Commands(&parts.window),
@@ -53,7 +63,6 @@ WindowCommands::WindowCommands(const Parts& parts)
       sheets_(parts.sheets),
       author_(parts.author) {
     addFromTable([this] {
-        bindRunCommands();
         bindActCommands();
         bindViewCommands();
         bindLookCommands();
@@ -62,10 +71,12 @@ WindowCommands::WindowCommands(const Parts& parts)
         bindFileCommands();
         bindHelpCommands();
         bindLists();
+        bindRows();
     });
     addRefusals();
     addCheckMarks();
     allowLessonKeys();
+    addToSettingsMenu();
     addCommandMenus(parts_.header.menuBar(), *this);
     makeExportMenu(*parts_.header.exportButton()->menu(), *this);
     connect(&workspace_.actionBar(), &ActionBar::searchRequested, this,
@@ -116,22 +127,38 @@ void WindowCommands::refuse(std::initializer_list<const char*> ids,
         at(id).refusal = refusal;
 }
 
-void WindowCommands::bindRunCommands() {
-    Session& s = session_;
-    bind("play", [&s] { s.playback().toggle(); });
-    bind("step", [&s] { s.run().step(); });
-    bind("back", [&s] { s.run().back(); });
-    bind("next", [this] { session_.playback().skipToMilestone(!look_.reducedMotion()); });
-    bind("previous", [&s] { s.run().previousMilestone(); });
-    bind("start", [&s] { s.run().goToStart(); });
-    bind("end", [&s] { s.run().goToTip(); });
-    bind("faster", [&s] { s.playback().faster(); });
-    bind("slower", [&s] { s.playback().slower(); });
-    bind("pace", [&s] { s.playback().togglePace(); });
-    bind("why", [&s] { s.playback().explain(s.lesson().view()); });
-    bind("branches", [this] { workspace_.status().openBranches(); });
-    bind("askNext", [this] { parts_.asker.toggle(); });
-    bind("restart", [this] { parts_.header.chooser().restart(); });
+// A row's refusal also guards the work that this window binds to it.
+void WindowCommands::bindRows() {
+    session::Simulation& simulation = session_.simulation();
+    for (const session::CommandSection& section : session::commandSections()) {
+        for (const session::CommandSpec& spec : section.commands) {
+            Command& command = at(spec.id);
+            if (spec.action) command.work = [&spec, &simulation] { perform(spec, simulation); };
+            if (!spec.refusal) continue;
+            command.refusal = [&spec, &simulation] {
+                return asClause(refusalOf(spec, simulation));
+            };
+            if (spec.action) continue;
+            command.work = [&spec, &simulation, work = command.work] {
+                const char* refusal = refusalOf(spec, simulation);
+                refusal ? simulation.run.tell(refusal) : work();
+            };
+        }
+    }
+}
+
+void WindowCommands::addToSettingsMenu() {
+    const auto addEntries = [this](std::vector<const char*> ids) {
+        return [this, ids](QMenu& menu) {
+            for (const char* id : ids) {
+                if (at(id).whyNot().isEmpty())
+                    menu.addAction(commandButtonLabel(id), at(id).action, &QAction::trigger);
+            }
+        };
+    };
+    ActionBar* bar = &workspace_.actionBar();
+    connect(bar, &ActionBar::settingsListed, this, addEntries({"dials", "rerun"}));
+    connect(bar, &ActionBar::settingsMenuFilled, this, addEntries({"setUp", "compare"}));
 }
 
 void WindowCommands::bindActCommands() {
@@ -151,7 +178,7 @@ void WindowCommands::bindActCommands() {
     bind("world", [&input] { input.openClusterMenu(); });
     bind("partition", [&input] { input.partition(); });
     bind("part", [&input] { input.isolateSelection(); });
-    bind("heal", [&input] { input.heal(); });
+    bind("askNext", [this] { parts_.asker.toggle(); });
     bind("search", [this] { openSearch(false); });
     for (int i = 0; i < 9; ++i) {
         bind(("server" + std::to_string(i + 1)).c_str(), [this, &input, i] {
@@ -180,6 +207,11 @@ void WindowCommands::bindViewCommands() {
     });
     bind("spaceTime", [&w] { w.setSpaceTimeShown(!w.isSpaceTimeShown()); });
     bind("charts", [&w] { w.setChartsShown(!w.areChartsShown()); });
+    bind("branches", [&w] {
+        w.setRightShown(true);
+        w.showPicture();
+        w.transport().branchButton()->showMenu();
+    });
     bind("compare", [this] { Q_EMIT navigationRequested(Destination::compare); });
     bind("left", [&w] { w.toggleLeft(); });
     bind("right", [&w] { w.toggleRight(); });
@@ -238,15 +270,7 @@ void WindowCommands::bindLessonCommands() {
         bind(id, [this] { Q_EMIT navigationRequested(Destination::home); });
 }
 
-QString WindowCommands::switchRefusal() const {
-    return session_.lesson().isOpen() ? QString() : tr("no lesson is open");
-}
-
 void WindowCommands::switchLessonAndOwnRun() {
-    if (const QString why = switchRefusal(); !why.isEmpty()) {
-        session_.tell(why.left(1).toUpper() + why.mid(1) + u'.');
-        return;
-    }
     const bool onPage = lessons_.isAncestorOf(parts_.window.focusWidget());
     if (!session_.lesson().hasLeft() && onPage && session_.lesson().hasOwnRun()) {
         session_.lesson().resumeOwnRun();
@@ -364,16 +388,8 @@ void WindowCommands::addRefusals() {
         refuse(ids, [why, possible] { return possible() ? QString() : why; });
     };
     Session& s = session_;
-    unless(tr("already at the start"), {"back", "previous", "start"},
-           [&s] { return s.timeline().step() > 0; });
     unless(tr("not available here"), {"setUp"},
            [this] { return workspace_.stage().input().canSetUp(); });
-    unless(tr("already at the end"), {"end"}, [&s] { return !s.timeline().atTip(); });
-    unless(tr("this run has only one branch"), {"branches"},
-           [&s] { return s.timeline().branches().size() > 1; });
-    unless(tr("this topic sends no messages"), {"partition", "part", "spaceTime"},
-           [&s] { return s.topic().network; });
-    unless(tr("this topic has no charts"), {"charts"}, [&s] { return !s.topic().gauges.empty(); });
     unless(tr("not available for this run"), {"search"}, [this] {
         return ExplorePage::refusal(session_).isEmpty() || parts_.program.isInNodesTopic();
     });
@@ -388,10 +404,6 @@ void WindowCommands::addRefusals() {
     unless(tr("not available here"), {"invariants"}, [&s] {
         return !s.lesson().view().hidesInvariants && !s.timeline().invariants().empty();
     });
-    refuse({"heal"}, [this] {
-        return QString::fromStdString(session::healRefusal(parts_.session.timeline()));
-    });
-    refuse({"return", "workshop", "left"}, [this] { return switchRefusal(); });
 }
 
 void WindowCommands::showManual() {

@@ -68,7 +68,8 @@ Q_SIGNALS:
     void paneRequested(int direction);
 
 private:
-    void bindRunCommands();
+    void bindRows();
+    void addToSettingsMenu();
     void bindActCommands();
     void bindViewCommands();
     void bindLookCommands();
@@ -84,7 +85,6 @@ private:
 
     void addStop();
     void switchLessonAndOwnRun();
-    QString switchRefusal() const;  // empty if it can
     void chooseTheme(theme::Choice choice);
     void changeTextSize(double by);
     void showManual();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/workspace.h"
 
-#include <QEvent>
 #include <QGridLayout>
 #include <QPainter>
 #include <algorithm>
@@ -16,10 +15,9 @@
 #include "window/panels/action_line.h"
 #include "window/panels/charts_panel.h"
 #include "window/panels/code_panel.h"
-#include "window/panels/failure_bar.h"
+#include "window/panels/cue_controls.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/log_panel.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/set_up_bars.h"
 #include "window/panels/space_time_view.h"
 #include "window/panels/status_line.h"
@@ -73,7 +71,7 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
     columns_->add(buildRight(), Columns::Rank::side);
     columns_->setTitle(left_, tr("Lesson"));
     columns_->setTitle(centre_, tr("Diagram"));
-    columns_->setTitle(right_, tr("Rules and settings"));
+    columns_->setTitle(right_, tr("Inspect"));
     columns_->setWanted(left_, false);
     columnIn(this)->addWidget(columns_, 1);
     returnFocusAfterActions(*foot_, *stage_->stage());
@@ -82,9 +80,6 @@ Workspace::Workspace(Session& session, const Look& look, const figures::FigureCa
     returnFocusAfterActions(taskBar_->tools(), *stage_->stage(), FocusReturnFor::mouseOnly);
     connect(actionBar_, &ActionBar::aboutToAct, stage_->stage(), qOverload<>(&QWidget::setFocus));
     connect(columns_->splitter(), &QSplitter::splitterMoved, this, [this] { dragged_ = true; });
-    connect(&session_, &Session::moved, this, [this] {
-        if (isVisible()) narration_->readAloud();
-    });
     connect(&look_, &Look::changed, this, &Workspace::layOut);
     for (const auto signal : {&Session::askingChanged, &Session::lessonChanged}) {
         connect(&session_, signal, this, [this] {
@@ -114,16 +109,11 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, FormView&
     centre_ = centre;
     // The main window moves this into its header.
     status_ = new StatusLine(session_, look_, centre);
-    actionBar_ = new ActionBar(session_, look_, forms, centre);
     setUpToolbar_ = new SetUpToolbar(session_, look_, centre);
     pictures_ = new QSplitter(Qt::Horizontal, centre);
     pictures_->setChildrenCollapsible(false);
     pictures_->setHandleWidth(1);
     stage_ = new StageView(session_, look_, figures, &forms, pictures_);
-    stage_->setSandbox(true);
-    static_cast<QBoxLayout*>(stage_->layout())->insertWidget(0, actionBar_);
-    stage_->installEventFilter(this);
-    connect(stage_->stage(), &stage::Stage::hintChanged, status_, &StatusLine::setHint);
     spaceTime_ = new SpaceTimeView(session_, look_, forms, *stage_->stage(), pictures_);
     spaceTime_->hide();
     stage_->setScreenViewOverride([this](ScreenView& view) { spaceTime_->replaceIfOpen(view); });
@@ -133,68 +123,62 @@ QWidget* Workspace::buildCentre(const figures::FigureCatalog& figures, FormView&
     charts_->hide();
     pictures_->addWidget(charts_);
     connect(&session_, &Session::runChanged, this, &Workspace::showPictures);
-    failure_ = new FailureBar(session_, look_, centre);
     taskBar_ = new TaskBar(session_, look_, forms, centre);
     stage_->setClickTaker([this](const QString& markId) {
         return isLessonInView() && (taskBar_->takeMark(markId) || lesson_->takeClick(markId));
     });
     connect(status_->lessonButton(), &QPushButton::clicked, this, &Workspace::closeSandbox);
-    // Lasting messages go below the diagram, where they cover nothing and move no control.
-    QWidget* messages = inOneColumn({failure_}, centre);
+    messages_ = inOneColumn({}, centre);
     QWidget* editorTools = inOneColumn({}, centre);
-    sandboxParts_ = {editorTools, messages};
-    auto* column = columnIn(centre);
-    column->addWidget(sandboxParts_.front());
-    runParts_ = {buildFoot(figures, centre)};
+    sandboxParts_ = {editorTools, messages_};
+    buildTimeline(figures);
+    buildFoot(forms);
+    runParts_ = {foot_};
     setUpFooter_ = new SetUpFooter(session_, look_, centre);
-    addToBox(column, {setUpToolbar_, {pictures_, 1}, messages, foot_, setUpFooter_});
+    addToBox(
+        columnIn(centre),
+        {editorTools, setUpToolbar_, {pictures_, 1}, messages_, timeline_, foot_, setUpFooter_});
     return centre;
 }
 
-QWidget* Workspace::buildFoot(const figures::FigureCatalog& figures, QWidget* centre) {
-    auto* foot = new QWidget(centre);
-    foot_ = foot;
-    setRole(foot, "panel");
-    narration_ = new NarrationBar(session_, look_, 1, foot);
-    strip_ = new TimelineStrip(session_, look_, figures, foot);
-    transport_ = new TransportBar(session_, look_, strip_, foot);
-    lessonBar_ = new LessonBar(session_, look_, foot);
+void Workspace::buildTimeline(const figures::FigureCatalog& figures) {
+    strip_ = new TimelineStrip(session_, look_, figures, centre_);
+    transport_ = new TransportBar(session_, look_, strip_, centre_);
+    timeline_ = inOneColumn({new Separator(look_), transport_}, centre_);
+    setRole(timeline_, "panel");
+    timeline_->hide();
+}
+
+void Workspace::buildFoot(FormView& forms) {
+    foot_ = new QWidget(centre_);
+    setRole(foot_, "panel");
+    stageRow_ = new QWidget(foot_);
+    stageRow_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    actionBar_ = new ActionBar(session_, look_, forms, stageRow_);
+    cueControls_ = new CueControls(session_, look_, stageRow_);
+    addToBox(rowIn(stageRow_), {{actionBar_, 1}, {nullptr, 0}, cueControls_});
+    stageRow_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
+    lessonBar_ = new LessonBar(session_, look_, foot_);
     lessonBar_->hide();
     connect(lessonBar_->sandboxButton(), &QPushButton::clicked, this, &Workspace::openSandbox);
-    // Whoever types an action does so over the buttons: the picture does not move.
-    actionLine_ = new ActionLine(session_, look_, foot);
+    // The action line covers the buttons, so that the diagram does not move.
+    actionLine_ = new ActionLine(session_, look_, foot_);
     auto* controls = new QGridLayout;
-    for (QWidget* part : std::initializer_list<QWidget*>{transport_, lessonBar_, actionLine_})
+    for (QWidget* part : std::initializer_list<QWidget*>{stageRow_, lessonBar_, actionLine_})
         controls->addWidget(part, 0, 0);
-    auto* above = new Separator(look_, foot);
-    auto* lower = columnIn(foot);
-    for (QWidget* part : std::initializer_list<QWidget*>{above, narration_})
-        lower->addWidget(part);
-    lower->addLayout(controls);
-    sandboxParts_.push_back(transport_);
+    addToBox(columnIn(foot_), {new Separator(look_, foot_), controls});
+    sandboxParts_.push_back(stageRow_);
     connect(actionBar_, &ActionBar::commandLineRequested, actionLine_, &ActionLine::open);
-    return foot;
 }
 
-bool Workspace::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::Resize) placeActions();
-    return false;
-}
-
-// The actions are a column while that leaves the diagram wide enough for its optional panels.
-void Workspace::placeActions() {
-    const bool isColumn = stage_->width() >= look_.pixels(1000);
-    static_cast<QBoxLayout*>(stage_->layout())
-        ->setDirection(isColumn ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    actionBar_->setVertical(isColumn);
-    actionBar_->setVisible(face_ == Face::sandbox && !session_.isSettingUp() && !showsImport());
-}
-
-// The sandbox's footer spans the window, unless the columns beside the diagram need the height.
+// The sandbox's row spans the window. A lesson's text has a footer of its own.
 void Workspace::placeFoot() {
-    const bool spans = face_ == Face::sandbox && !editing_ && !leftWanted_ &&
-                       look_.height() == Look::Height::usual;
-    QWidget* holder = spans ? this : centre_;
+    const int side = look_.pixels(width() < look_.pixels(900) ? 8 : 16);
+    stageRow_->layout()->setContentsMargins(side, look_.air(9), side, look_.air(9));
+    stageRow_->layout()->setSpacing(look_.pixels(8));
+    cueControls_->fitInto(width());
+    actionBar_->setVisible(!showsImport());
+    QWidget* holder = face_ == Face::sandbox ? this : centre_;
     if (foot_->parentWidget() == holder) return;
     holder->layout()->addWidget(foot_);
     foot_->setVisible(!session_.isSettingUp());
@@ -266,7 +250,7 @@ void Workspace::setEditorPanes(const EditorPanes& panes) {
     auto* tools = rowIn(nullptr);
     static_cast<QBoxLayout*>(sandboxParts_.front()->layout())->addLayout(tools);
     addToBox(tools, {{panes.aboveDiagram, 1}, sidePanelButton_});
-    foot_->layout()->addWidget(panes.belowTimeline);
+    timeline_->layout()->addWidget(panes.belowTimeline);
     columns_->add(panes.inspector, Columns::Rank::side);
     columns_->setTitle(panes.inspector, tr("Stop"));
 }
@@ -312,14 +296,12 @@ void Workspace::applyFace() {
     const Face face = isLesson ? Face::lesson : Face::sandbox;
     if (face == face_) return;
     face_ = face;
+    session_.lesson().setSandboxOpen(!isLesson);
     dragged_ = false;
     for (QWidget* part : sandboxParts_)
         part->setVisible(!isLesson && !session_.isSettingUp());
     lessonBar_->setVisible(isLesson);
-    narration_->setVisible(!isLesson);  // the lesson bar has its own
     if (!isLesson && lessonCodeBox_) lessonCodeBox_->hide();
-    narration_->setPlain(isLesson);
-    stage_->setSandbox(!isLesson);
     showColumns();
     showPictures();
     layOut();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The workspace has two faces. A lesson has its text beside one large diagram. The sandbox has the
-// diagram with its actions and timeline beside one side panel, and the lesson's text if one is
-// open.
+// diagram above one row of controls, and the lesson's text if one is open. Inspect adds a side
+// panel and the timeline.
 #pragma once
 
 #include <QPushButton>
@@ -24,10 +24,9 @@ class ActionLine;
 class FormView;
 class ChartsPanel;
 class Columns;
-class FailureBar;
+class CueControls;
 class LessonBar;
 class LessonPanel;
-class NarrationBar;
 class SpaceTimeView;
 class StageView;
 class StatusLine;
@@ -54,7 +53,7 @@ public:
 
     // Puts the lesson's panel into the left column.
     void setLessonPanel(LessonPanel* panel);
-    // Puts something between the picture and what is said of it.
+    // Puts something between the diagram and the controls.
     void addBelowPicture(QWidget* widget);
     void showLesson();
     // Puts the lesson's text away, and brings the diagram forward.
@@ -82,7 +81,7 @@ public:
     Settings::Layout userLayout() const;
     void setUserLayout(const Settings::Layout& layout);
 
-    // The left column is the lesson's text, and the right column is the side panel.
+    // The left column is the lesson's text, and the right column is Inspect.
     void setLeftShown(bool shown);
     void setRightShown(bool shown);
     bool isRightShown() const { return rightWanted_; }
@@ -119,10 +118,11 @@ public:
     LogPanel& log() { return right_->log(); }
     SettingsPanel& settings() { return right_->settings(); }
     void fillPanelsMenu(QMenu& menu);
-    NarrationBar& narration() { return *narration_; }
+    CueControls& cueControls() { return *cueControls_; }
     TimelineStrip& strip() { return *strip_; }
     TransportBar& transport() { return *transport_; }
-    FailureBar& failure() { return *failure_; }
+    // Lasting messages go here, below the diagram, where they cover nothing and move no control.
+    QWidget& messages() { return *messages_; }
     StatusLine& status() { return *status_; }
     ActionBar& actionBar() { return *actionBar_; }
     ActionLine& actionLine() { return *actionLine_; }
@@ -133,19 +133,19 @@ public:
 
 Q_SIGNALS:
     void faceChanged(lockstep::window::Workspace::Face face);
+    void inspectShown(bool isShown);
 
 protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
     QWidget* buildLeft();
     QWidget* buildCentre(const figures::FigureCatalog& figures, FormView& forms);
-    void placeActions();
     void placeFoot();
     QWidget* buildRight();
-    QWidget* buildFoot(const figures::FigureCatalog& figures, QWidget* centre);
+    void buildTimeline(const figures::FigureCatalog& figures);
+    void buildFoot(FormView& forms);
     QWidget* buildLessonCode();
     bool isLessonInView() const;
     void noticeLesson();
@@ -165,18 +165,20 @@ private:
     Columns* columns_;
     QWidget* left_ = nullptr;
     QWidget* centre_ = nullptr;
-    QWidget* foot_ = nullptr;  // what is said of the picture, and what steps it
+    QWidget* foot_ = nullptr;  // the row of controls, of the sandbox or of a lesson
+    QWidget* stageRow_ = nullptr;
+    QWidget* timeline_ = nullptr;  // with the editor's pane below it
     SidePanel* right_ = nullptr;
     StageView* stage_ = nullptr;
     QSplitter* pictures_ = nullptr;
     SpaceTimeView* spaceTime_ = nullptr;
     ChartsPanel* charts_ = nullptr;
     bool chartsBeside_ = false;
-    NarrationBar* narration_ = nullptr;
+    CueControls* cueControls_ = nullptr;
     TimelineStrip* strip_ = nullptr;
     TransportBar* transport_ = nullptr;
     StatusLine* status_ = nullptr;
-    FailureBar* failure_ = nullptr;
+    QWidget* messages_ = nullptr;
     ActionBar* actionBar_ = nullptr;
     ActionLine* actionLine_ = nullptr;
     LessonBar* lessonBar_ = nullptr;
@@ -199,11 +201,11 @@ private:
     };
     Place openedAt_;
     bool leftWanted_ = false;
-    bool rightWanted_ = true;
+    bool rightWanted_ = false;
     std::optional<Settings::Layout> layoutBeforeImport_;
     EditorPanes editor_;
     bool editing_ = false;
-    bool rightWantedBeforeEditing_ = true;
+    bool rightWantedBeforeEditing_ = false;
     QPushButton* sidePanelButton_ = nullptr;
     bool dragged_ = false;  // the columns have the widths that the user gave them
 };

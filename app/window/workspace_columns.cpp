@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What stands beside what in the workspace, and what gives way where there is no room.
-#include <QGridLayout>
 #include <algorithm>
 
 #include "window/columns.h"
@@ -8,8 +7,6 @@
 #include "window/panels/action_bar.h"
 #include "window/panels/charts_panel.h"
 #include "window/panels/code_panel.h"
-#include "window/panels/failure_bar.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
 #include "window/panels/timeline_strip.h"
@@ -19,16 +16,16 @@
 namespace lockstep::window {
 
 Settings::Layout Workspace::userLayout() const {
-    const bool sidePanel = editing_ ? rightWantedBeforeEditing_ : rightWanted_;
+    const bool inspect = editing_ ? rightWantedBeforeEditing_ : rightWanted_;
     return layoutBeforeImport_.value_or(
-        Settings::Layout{sidePanel, chartsBeside_, static_cast<int>(right_->chosenTab())});
+        Settings::Layout{inspect, chartsBeside_, static_cast<int>(right_->chosenTab())});
 }
 
 void Workspace::setUserLayout(const Settings::Layout& layout) {
     const bool isTab = layout.tab >= 0 && layout.tab < tabs()->count();
     right_->chooseTab(isTab ? static_cast<Tab>(layout.tab) : Tab::rules);
     chartsBeside_ = layout.chartsBeside;
-    (editing_ ? rightWantedBeforeEditing_ : rightWanted_) = layout.sidePanel;
+    (editing_ ? rightWantedBeforeEditing_ : rightWanted_) = layout.inspect;
     showColumns();
     dragged_ = false;
     layOut();
@@ -61,6 +58,8 @@ void Workspace::showColumns() {
     if (editor_.inspector)
         columns_->setWanted(editor_.inspector, isRun && editing_ && !rightWanted_);
     if (sidePanelButton_) sidePanelButton_->setChecked(rightWanted_);
+    timeline_->setVisible(isRun && face_ == Face::sandbox && (rightWanted_ || editing_));
+    Q_EMIT inspectShown(rightWanted_);
 }
 
 void Workspace::showSettings() {
@@ -104,10 +103,7 @@ void Workspace::setRightShown(bool shown) {
 }
 
 void Workspace::setSpaceTimeShown(bool shown) {
-    if (shown && session_.hasRun() && !session_.topic().network) {
-        session_.tell(tr("This topic has no space-time diagram because it sends no messages."));
-        return;
-    }
+    if (shown && session_.hasRun() && !session_.topic().network) return;
     if (shown && face_ == Face::lesson) openSandbox();
     spaceTime_->setVisible(shown);
     sharePictures();
@@ -137,10 +133,7 @@ void Workspace::sharePictures() {
 }
 
 void Workspace::setChartsShown(bool shown) {
-    if (shown && session_.hasRun() && session_.topic().gauges.empty()) {
-        session_.tell(tr("This topic has no charts."));
-        return;
-    }
+    if (shown && session_.hasRun() && session_.topic().gauges.empty()) return;
     if (shown && face_ == Face::lesson) openSandbox();
     if (!chartsBeside_) return showTab(shown ? Tab::charts : Tab::rules);
     if (!shown) setChartsBesideDiagram(false);
@@ -175,9 +168,7 @@ void Workspace::resizeEvent(QResizeEvent* event) {
     layOut();
 }
 
-// From 1366x768 up, the sandbox's diagram gets at least 60% of the window's area.
 void Workspace::layOut() {
-    placeActions();
     placeFoot();
     const int total = width();
     const bool isLesson = face_ == Face::lesson;
@@ -188,8 +179,6 @@ void Workspace::layOut() {
     const int textWidth = std::max(look_.pixels(720), (height() - look_.pixels(130)) * 4 / 3);
     const int margin = showsOnlyText() ? std::max(0, (total - textWidth) / 2) : 0;
     left_->layout()->setContentsMargins(margin, 0, margin, 0);
-    // The timeline is taller while it has flags for the stops.
-    foot_->findChild<QGridLayout*>()->setRowMinimumHeight(0, strip_->minimumHeight());
     if (editing_) {
         const int stops = look_.pixels(208);
         const int right = std::clamp(total * 27 / 100, look_.pixels(308), look_.pixels(460));
@@ -227,11 +216,11 @@ std::vector<QWidget*> Workspace::areas() {
     if (editing_) areas.push_back(editor_.toolbar);
     if (leftWanted_ || editing_) areas.push_back(left_);
     if (showsOnlyText()) return areas;
-    for (QWidget* area :
-         std::initializer_list<QWidget*>{sandboxParts_.front(), actionBar_, stage_->stage(),
-                                         spaceTime_, failure_->parentWidget()})
+    for (QWidget* area : std::initializer_list<QWidget*>{sandboxParts_.front(), stage_->stage(),
+                                                         spaceTime_, messages_})
         if (area->isVisibleTo(centre_)) areas.push_back(area);
     if (chartsBeside_) areas.push_back(charts_);
+    if (!timeline_->isHidden()) areas.push_back(timeline_);
     areas.push_back(foot_);
     if (rightWanted_ && face_ == Face::sandbox) areas.push_back(right_);
     if (editing_ && !rightWanted_) areas.push_back(editor_.inspector);

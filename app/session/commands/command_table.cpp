@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/commands/commands.h"
+#include "session/diagram/item_menu.h"
+#include "session/sandbox/rerun.h"
 #include "session/stage/stage_bar.h"
 
 namespace lockstep::session {
@@ -22,9 +24,44 @@ const char* ifAtEnd(const Simulation& simulation) {
 }
 
 const char* ifSilent(const Simulation& simulation) {
-    return simulation.presenter.cue()
+    return simulation.presenter.cue() ? nullptr : "There is no sentence to explain now.";
+}
+
+const char* ifOneBranch(const Simulation& simulation) {
+    return simulation.run.timeline().branches().size() > 1
                ? nullptr
-               : "“Why?” explains the sentence in the diagram, once there is one.";
+               : "This run has only one branch. To create another, step back and take a different "
+                 "action.";
+}
+
+const char* ifNoNetwork(const Simulation& simulation) {
+    return simulation.run.timeline().topic().info().network ? nullptr
+                                                            : "This topic sends no messages.";
+}
+
+const char* ifConnected(const Simulation& simulation) {
+    if (const char* refusal = ifNoNetwork(simulation)) return refusal;
+    return healRefusal(simulation.run.timeline()).empty() ? nullptr : "No link is cut.";
+}
+
+const char* ifNoCharts(const Simulation& simulation) {
+    return simulation.run.timeline().topic().info().gauges.empty() ? "This topic has no charts."
+                                                                   : nullptr;
+}
+
+const char* ifNoLesson(const Simulation& simulation) {
+    return simulation.flow.isOpen() ? nullptr : "No lesson is open.";
+}
+
+const char* ifUnchanged(const Simulation& simulation) {
+    return simulation.sandbox.followsLateChange() ? nullptr
+                                                  : "No setting or rule has been changed.";
+}
+
+void restart(Simulation& simulation) {
+    const std::optional<std::size_t> scenario = simulation.sandbox.scenario();
+    scenario ? simulation.run.tell(simulation.sandbox.openScenario(*scenario))
+             : simulation.run.goToStart();
 }
 
 constexpr CommandSpec fileSection[] = {
@@ -70,11 +107,11 @@ constexpr CommandSpec sidePanelSection[] = {
     {"code", "C++", "Alt+1", needsRun, "source code"},
     {"state", "State", "Alt+2", needsRun, "facts"},
     {"log", "Log", "Alt+3", needsRun, "events"},
-    {"charts", "Charts", "G", needsRun, "graph plot"},
+    {"charts", "Charts", "G", needsRun, "graph plot", nullptr, nullptr, ifNoCharts},
 };
 constexpr CommandSpec viewSection[] = {
     {"panels", "Diagram panels", "", needsRun | isList},
-    {"spaceTime", "Space-time diagram", "S", needsRun, "sequence"},
+    {"spaceTime", "Space-time diagram", "S", needsRun, "sequence", nullptr, nullptr, ifNoNetwork},
     {"legend", "Legend", "L", runOrSetUp | worksOverSheet | worksInLesson | startsGroup,
      "symbols colors"},
     {"protocol", "Protocol summary", "P", needsRun | worksOverSheet},
@@ -116,7 +153,7 @@ constexpr CommandSpec positionSection[] = {
      [](Simulation& s) { s.run.goToStart(); }, ifAtStart},
     {"end", "Go to end", "End", needsRun, "", nullptr, [](Simulation& s) { s.run.goToTip(); },
      ifAtEnd},
-    {"branches", "Branches", "B", needsRun},
+    {"branches", "Branches", "B", needsRun, "", nullptr, nullptr, ifOneBranch},
 };
 constexpr CommandSpec speedSection[] = {
     {"faster", "Faster", "+ =", needsRun, "", nullptr,
@@ -129,7 +166,10 @@ constexpr CommandSpec speedSection[] = {
 constexpr CommandSpec scenarioSection[] = {
     {"actions", "Actions", "", needsRun | isList | startsGroup},
     {"flaws", "Break a rule", "", needsRun | isList, "flaw bug"},
-    {"restart", "Restart the scenario", "Ctrl+Home", needsRun, "reset start over"},
+    {"restart", "Restart the scenario", "Ctrl+Home", needsRun, "reset start over replay", nullptr,
+     restart},
+    {"rerun", "Rerun with the change", "", needsRun, "replay setting", nullptr,
+     [](Simulation& s) { s.run.tell(rerunWithChanges(s)); }, ifUnchanged},
     {"scenarios", "Scenario", "", needsRun | isList, "example"},
     {"topics", "Topic", "", isList, "switch sandbox"},
 };
@@ -137,9 +177,11 @@ constexpr CommandSpec networkSection[] = {
     {"type", "Type an action…", "A", needsRun, "script"},
     {"menu", "Actions for selection", "Return", needsRun},
     {"world", "Cluster actions", "W", runOrSetUp},
-    {"partition", "Partition the network…", "K", needsRun | startsGroup, "split"},
-    {"part", "Isolate selected servers", "X", needsRun},
-    {"heal", "Heal the network", "H", needsRun, "reconnect"},
+    {"partition", "Partition the network…", "K", needsRun | startsGroup, "split", nullptr, nullptr,
+     ifNoNetwork},
+    {"part", "Isolate selected servers", "X", needsRun, "", nullptr, nullptr, ifNoNetwork},
+    {"heal", "Heal the network", "H", needsRun, "reconnect", nullptr,
+     [](Simulation& s) { s.diagram.perform(healOffer(s.run.timeline())); }, ifConnected},
     {"server1", "Actions for server 1", "1", needsRun | isUnlisted},
     {"server2", "Actions for server 2", "2", needsRun | isUnlisted},
     {"server3", "Actions for server 3", "3", needsRun | isUnlisted},
@@ -168,9 +210,10 @@ constexpr CommandSpec learnSection[] = {
     {"roles", "You are the node…"},
     {"beliefs", "Common misconceptions"},
     {"askNext", "Quiz me as I go", "Q", needsRun, "predict"},
-    {"return", "Leave or resume lesson", "R", needsRun | worksInLesson | startsGroup},
-    {"workshop", "Toggle sandbox", "O", needsRun | worksInLesson},
-    {"left", "Lesson text", "F8", needsRun},
+    {"return", "Leave or resume lesson", "R", needsRun | worksInLesson | startsGroup, "", nullptr,
+     nullptr, ifNoLesson},
+    {"workshop", "Toggle sandbox", "O", needsRun | worksInLesson, "", nullptr, nullptr, ifNoLesson},
+    {"left", "Lesson text", "F8", needsRun, "", nullptr, nullptr, ifNoLesson},
     {"assign", "Mark course as assigned", "", startsGroup, "homework graded points"},
     {"handIn", "Hand in…", "", 0, "submit homework"},
     {"exportProgress", "Export progress…"},

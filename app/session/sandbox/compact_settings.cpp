@@ -34,6 +34,14 @@ std::vector<DialValue> presetValues(const Timeline& timeline, const SettingId& s
         }
         return values;
     }
+    if (info.kind == DialKind::choice || hasStepper(info)) {
+        const bool isChoice = info.kind == DialKind::choice;
+        const std::int64_t last = isChoice ? std::ssize(info.choices) - 1 : info.most.low;
+        for (std::int64_t value = isChoice ? 0 : info.least.low; value <= last; ++value)
+            values.push_back({value, value});
+        return values;
+    }
+    if (!hasSlider(info)) return values;
     const bool isSpread = info.kind == DialKind::range && start.high > start.low;
     const std::vector<std::int64_t> stops = sliderStops(timeline, setting);
     for (const std::int64_t stop : stops) {

@@ -45,12 +45,16 @@ const lesson::Sandbox::Example* followingScenario(const Simulation& simulation) 
 
 }  // namespace
 
+std::string runTitle(const Simulation& simulation) {
+    const lesson::Sandbox::Example* scenario = simulation.sandbox.example();
+    return scenario && simulation.sandbox.followsScenario() ? scenario->name : "Your run";
+}
+
 StageBar stageBar(const Simulation& simulation) {
     const Timeline& timeline = simulation.run.timeline();
     const Playback& playback = simulation.playback;
     const Cue* cue = playback.cue();
-    StageBar bar{timeline.topic().info().title, "Your run", "Next"};
-    if (simulation.sandbox.followsScenario()) bar.run = simulation.sandbox.example()->name;
+    StageBar bar{timeline.topic().info().title, runTitle(simulation), "Next"};
     if (cue && !cue->options.offer.empty()) bar.nextLabel = cue->options.offer;
     const lesson::Sandbox::Example* following = followingScenario(simulation);
     if (following) bar.nextLabel = text::message("Next: {name}", {{"name", following->name}});

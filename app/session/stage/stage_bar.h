@@ -25,6 +25,8 @@ struct StageBar {
 
 // All of these require a run. They simulate nothing past the recorded steps' last cue.
 StageBar stageBar(const Simulation& simulation);
+// StageBar::run alone, which is cheap.
+std::string runTitle(const Simulation& simulation);
 // What Next does.
 void goOn(Simulation& simulation);
 // For a click on the progress indicator. The index is below StageBar::cues.

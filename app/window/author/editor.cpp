@@ -62,6 +62,7 @@ void Editor::setActive(bool active) {
     isActive_ = active;
     tool_ = Tool::act;
     if (active) {
+        session.playback().pause();
         takeDefaultPanels();
     } else {
         stage.setEditorView(std::nullopt);
@@ -302,9 +303,7 @@ void Editor::takeDefaultPanels() {
     StageView& stage = parts_.workspace.stage();
     stage.setEditorView(std::nullopt);
     panelsTopic_ = &parts_.session.topic();
-    panels_.clear();
-    for (const PanelChoice::Entry& panel : stage.panels())
-        if (panel.isShown) panels_.push_back(panel.name);
+    panels_ = stage.shownPanels();
 }
 
 void Editor::showPanel(const std::string& name, bool shown) {

@@ -27,6 +27,7 @@ Preview::Preview(const Author::Parts& parts, std::shared_ptr<const session::Shel
     setAttribute(Qt::WA_DeleteOnClose);
     Workspace* workspace = workspace_.get();
     workspace->setLessonPanel(panel_);
+    workspace->setUserLayout({.inspect = true});  // this window has no button for it
     new Trials(session_, parts.figures, parts.look, panel_->page(), workspace);
     auto* column = columnIn(this);
     column->addWidget(buildBar());
@@ -36,7 +37,6 @@ Preview::Preview(const Author::Parts& parts, std::shared_ptr<const session::Shel
         if (session_.lesson().isOnPage()) workspace_->showLesson();
     });
     connect(workspace, &Workspace::faceChanged, this, [this](Workspace::Face face) {
-        session_.lesson().setSandboxOpen(face != Workspace::Face::lesson);
         workspace_->status().setVisible(face != Workspace::Face::lesson);
     });
     connect(panel_, &LessonPanel::codeAsked, workspace, &Workspace::showCode);
@@ -44,7 +44,7 @@ Preview::Preview(const Author::Parts& parts, std::shared_ptr<const session::Shel
     connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this, &QWidget::close);
     workspace->stage().setClickTaker(
         [this](const QString& markId) { return panel_->takeClick(markId); });
-    session_.playback().copySettings(parts.session.playback());
+    session_.playback().speed.copy(parts.session.playback().speed);
     panel_->page().setGradedShelf(nullptr);
     panel_->showScenes();
     panel_->open(std::move(lesson));

@@ -223,9 +223,9 @@ void FigureScreens::startFromView() {
         const StageView& stage = parts_.workspace.stage();
         if (parts_.workspace.isSpaceTimeShown()) {
             document->panels.emplace_back(builder::spaceTimePanelName);
-        } else if (stage.hasChosenPanels() || session.lesson().showsLessonDiagram()) {
-            for (const PanelChoice::Entry& panel : stage.panels())
-                if (panel.isShown) document->panels.push_back(panel.name);
+        } else if (session.presenter().hasChosenPanels() || session.lesson().showsLessonDiagram()) {
+            for (const std::string& panel : stage.shownPanels())
+                document->panels.push_back(panel);
         }
         if (const auto* topic = parts_.figures.find(session.topic().id))
             proposeFrames(*document, *topic);

@@ -49,7 +49,7 @@ LessonPage::LessonPage(Session& session, const Look& look, QWidget* parent)
     connect(&session_, &Session::moved, this, &LessonPage::scheduleTick);
     connect(&session_, &Session::lessonChanged, this, &LessonPage::scheduleTick);
     // Also sent when the last step has stopped moving.
-    connect(&session_, &Session::spotlightChanged, this, &LessonPage::scheduleTick);
+    connect(&session_, &Session::cueChanged, this, &LessonPage::scheduleTick);
     // Queued, so that everything on the screen has its new size first.
     connect(
         &look_, &Look::changed, this, [this] { fit(); }, Qt::QueuedConnection);

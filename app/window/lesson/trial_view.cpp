@@ -48,7 +48,7 @@ TrialView::TrialView(const Catalog& catalog, const figures::FigureCatalog& figur
     setGeometry(place->rect());
     for (std::size_t side = 0; side < 2; ++side) {
         comparison_.open(side, session(side).lesson());
-        connect(&session(side), &Session::spotlightChanged, this, &TrialView::refresh);
+        connect(&session(side), &Session::cueChanged, this, &TrialView::refresh);
     }
 }
 
@@ -130,8 +130,8 @@ void TrialView::refresh() {
 }
 
 QString TrialView::whereFactsAgree() const {
-    const auto left = stage(0).figureFor({640, 480}, false);
-    const auto right = stage(1).figureFor({640, 480}, false);
+    const auto left = stage(0).stillFigure({640, 480});
+    const auto right = stage(1).stillFigure({640, 480});
     const bool diagramsDiffer = left && right && left->marks != right->marks;
     return QString::fromStdString(
         session::ComparisonRun::describeAgreement(diagramsDiffer, isAtEnd()));

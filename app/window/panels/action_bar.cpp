@@ -3,6 +3,7 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QScreen>
 #include <algorithm>
 #include <utility>
 
@@ -10,7 +11,9 @@
 #include "session/playback/narration.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "window/forms/form_view.h"
+#include "window/panels/cue_controls.h"
 #include "window/panels/explore_page.h"
+#include "window/panels/settings_menu.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
@@ -22,6 +25,12 @@ namespace {
 
 QPoint pointBelow(const QWidget& widget) { return widget.mapToGlobal(QPoint(0, widget.height())); }
 
+// The row is at the bottom of the window, so a menu opens above its button if it fits there.
+QPoint menuPoint(const QWidget& button, const QMenu& menu) {
+    const QPoint above = button.mapToGlobal(QPoint(0, -menu.sizeHint().height()));
+    return above.y() >= button.screen()->availableGeometry().top() ? above : pointBelow(button);
+}
+
 }  // namespace
 
 ActionBar::ActionBar(Session& session, const Look& look, FormView& forms, QWidget* parent)
@@ -30,39 +39,23 @@ ActionBar::ActionBar(Session& session, const Look& look, FormView& forms, QWidge
       look_(look),
       forms_(forms),
       flaws_(new MenuButton(commandButtonLabel("flaws"), look, this)),
-      more_(new MenuButton(tr("More"), look, this)) {
+      settings_(new MenuButton(tr("Settings"), look, this)) {
     setAccessibleName(tr("Actions"));
-    setRole(this, "actions");
     auto* row = rowIn(this, {}, 6);
     row->setSizeConstraint(QLayout::SetNoConstraint);
-    addToBox(row, {flaws_, more_, flexibleSpace});
+    addToBox(row, {flaws_, settings_, flexibleSpace});
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     flaws_->setToolTip(tr("Turn on a flaw to see why the protocol needs that rule"));
-    more_->setToolTip(tr("More actions"));
+    settings_->setToolTip(tr("Settings, more actions, Set up and Compare"));
     fillWhenShown(*flaws_->menu(), [this](QMenu& menu) { fillFlaws(menu); });
-    fillWhenShown(*more_->menu(), [this](QMenu& menu) { fillMore(menu); });
-    pauseWhileOpen(*more_->menu());
+    fillWhenShown(*settings_->menu(), [this](QMenu& menu) { fillSettings(menu); });
+    pauseWhileOpen(*settings_->menu());
     connect(&session_, &Session::runChanged, this, &ActionBar::rebuild);
     connect(&session_, &Session::askingChanged, this, &ActionBar::fit);
     connect(&session_, &Session::moved, this, &ActionBar::refresh);
 }
 
-QSize ActionBar::minimumSizeHint() const { return {0, isVertical_ ? 0 : sizeHint().height()}; }
-
-void ActionBar::setVertical(bool isVertical) {
-    isVertical_ = isVertical;
-    auto* box = static_cast<QBoxLayout*>(layout());
-    box->setDirection(isVertical ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    box->setSpacing(look_.pixels(6));
-    box->setContentsMargins(look_.pixels(16), look_.air(isVertical ? 16 : 8), 0, 0);
-    // The column's width is fixed, so that a new label does not move the diagram.
-    const int columnWidth = look_.pixels(184);
-    setMinimumWidth(isVertical ? columnWidth : 0);
-    setMaximumWidth(isVertical ? columnWidth : QWIDGETSIZE_MAX);
-    isVertical ? setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored)
-               : setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    fit();
-}
+QSize ActionBar::minimumSizeHint() const { return {0, sizeHint().height()}; }
 
 void ActionBar::addLeadingButton(QPushButton* button) {
     leading_ = button;
@@ -93,28 +86,26 @@ bool ActionBar::applies(std::size_t action) const {
                                   session_.timeline());
 }
 
-// The bar never wraps. Buttons that do not fit move to the More menu.
+// The bar never wraps. Buttons that do not fit move to the Settings menu, the last action first.
 void ActionBar::fit() {
-    const auto lengthOf = [this](QSize area) { return isVertical_ ? area.height() : area.width(); };
-    int room = lengthOf(size().shrunkBy(layout()->contentsMargins())) - lengthOf(more_->sizeHint());
-    if (leading_ && !leading_->isHidden())
-        room -= lengthOf(leading_->sizeHint()) + layout()->spacing();
-    const auto showIfRoom = [&](QPushButton* button) {
-        room -= lengthOf(button->sizeHint()) + layout()->spacing();
-        button->setVisible(room >= 0);
+    constexpr int mostActions = 3;
+    layout()->setSpacing(look_.pixels(6));
+    int room = width() + layout()->spacing();
+    const auto takeRoom = [&](QPushButton* button) {
+        button->setFixedHeight(stageButtonHeight(look_));
+        room -= button->sizeHint().width() + layout()->spacing();
+        return room >= 0;
     };
+    takeRoom(settings_);
+    if (leading_ && !leading_->isHidden()) takeRoom(leading_);
+    const bool hasFlaws = builtFor_ && offersFlaws();
+    int shown = 0;
     for (std::size_t i = 0; i < buttons_.size(); ++i) {
-        if (applicable_[i]) {
-            showIfRoom(buttons_[i]);
-        } else {
-            buttons_[i]->hide();
-        }
+        buttons_[i]->setVisible(applicable_[i] && shown < mostActions && takeRoom(buttons_[i]));
+        // Only the first action comes before Break a rule.
+        if (applicable_[i] && ++shown == 1) flaws_->setVisible(hasFlaws && takeRoom(flaws_));
     }
-    if (builtFor_ && offersFlaws()) {
-        showIfRoom(flaws_);
-    } else {
-        flaws_->hide();
-    }
+    if (shown == 0) flaws_->setVisible(hasFlaws && takeRoom(flaws_));
 }
 
 // Each scenario has its own actions. The buttons stay if those are the same, to keep the focus.
@@ -174,7 +165,7 @@ void ActionBar::trigger(std::size_t index) {
     menu->setAccessibleName(buttons_[index]->text());
     addTargets(*menu, offers, *buttons_[index]);
     pauseWhileOpen(*menu);
-    menu->popup(pointBelow(*buttons_[index]));
+    menu->popup(menuPoint(*buttons_[index], *menu));
     if (QAction* first = menu->actions().front(); first->isEnabled()) menu->setActiveAction(first);
 }
 
@@ -218,24 +209,31 @@ void ActionBar::addEntries(QMenu& menu, bool includesButtons) {
             QMenu* targets = menu.addMenu(withoutKey(QString::fromStdString(actions_[i].label)));
             targets->menuAction()->setToolTip(QString::fromStdString(actions_[i].tooltip));
             targets->setEnabled(!offers.empty());
-            addTargets(*targets, offers, *more_);
+            addTargets(*targets, offers, *settings_);
         } else {
             offers.front().label = session::buttonOffer(actions_[i], session_.timeline()).label;
-            forms_.addOffers(menu, offers, pointBelow(*more_));
+            forms_.addOffers(menu, offers, pointBelow(*settings_));
         }
     }
 }
 
-void ActionBar::fillMore(QMenu& menu) {
-    addEntries(menu, false);
+void ActionBar::fillSettings(QMenu& menu) {
+    addMainSettings(menu, session_);
+    Q_EMIT settingsListed(menu);
+    menu.addSeparator();
+    QMenu* more = menu.addMenu(tr("More actions"));
+    more->setToolTipsVisible(true);
+    addEntries(*more, false);
+    more->addSeparator();
+    connect(more->addAction(commandButtonLabel("type")), &QAction::triggered, this,
+            &ActionBar::commandLineRequested);
     if (flaws_->isHidden() && offersFlaws()) {
         QMenu* flaws = menu.addMenu(commandButtonLabel("flaws"));
         flaws->setToolTipsVisible(true);
         fillFlaws(*flaws);
     }
     menu.addSeparator();
-    connect(menu.addAction(commandButtonLabel("type")), &QAction::triggered, this,
-            &ActionBar::commandLineRequested);
+    Q_EMIT settingsMenuFilled(menu);
 }
 
 QPushButton* ActionBar::button(const std::string& verb) const {

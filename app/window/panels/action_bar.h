@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The buttons at the diagram's upper left: the topic's main actions, Break a rule, and More.
+// The left half of the row below the diagram: the topic's three actions, Break a rule and Settings.
 #pragma once
 
 #include <QMenu>
@@ -24,10 +24,8 @@ public:
     // The button of a main action, by its verb; null if there is none.
     QPushButton* button(const std::string& verb) const;
     QPushButton* flawsButton() { return flaws_; }
-    QPushButton* moreButton() { return more_; }
+    QPushButton* settingsButton() { return settings_; }
     QSize minimumSizeHint() const override;
-    // A column beside the diagram, or else a row above it.
-    void setVertical(bool isVertical);
     // Adds a button before the topic's own. The caller shows and hides it.
     void addLeadingButton(QPushButton* button);
 
@@ -41,6 +39,9 @@ Q_SIGNALS:
     // Asks for a search for a violation, which starts at once if a flaw is already on.
     void searchRequested(bool atOnce);
     void commandLineRequested();
+    // For adding entries after the main settings, and then at the end.
+    void settingsListed(QMenu& menu);
+    void settingsMenuFilled(QMenu& menu);
 
 protected:
     bool event(QEvent* event) override;
@@ -54,7 +55,7 @@ private:
     void trigger(std::size_t index);
     void addTargets(QMenu& menu, const std::vector<Offer>& offers, const QWidget& anchor);
     void fillFlaws(QMenu& menu);
-    void fillMore(QMenu& menu);
+    void fillSettings(QMenu& menu);
 
     Session& session_;
     const Look& look_;
@@ -63,9 +64,8 @@ private:
     std::vector<QPushButton*> buttons_;  // for the main actions, which come first in actions_
     std::vector<bool> applicable_;       // for each button, as of the last refresh
     QPushButton* flaws_;
-    QPushButton* more_;
+    QPushButton* settings_;
     QPushButton* leading_ = nullptr;
-    bool isVertical_ = false;
     const TopicInfo* builtFor_ = nullptr;
 };
 

@@ -4,8 +4,10 @@
 #include <QFileInfo>
 #include <QMenu>
 #include <QPainter>
+#include <algorithm>
 #include <utility>
 
+#include "session/stage/stage_bar.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/menu_button.h"
@@ -25,18 +27,24 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QMenuBar& menuBar, QWid
       crumbs_(new QLabel(this)),
       subtitle_(new QLabel(this)),
       chooser_(new ScenarioChooser(session, look, this)),
+      gap_(new QWidget(this)),
       modeSwitch_(buildModeSwitch()),
       status_(new QWidget(this)),
       lights_(new InvariantLights(session, look, this)),
-      present_(makeCommandButton("present", "quiet", this)),
+      present_(makeCommandButton("present", "link", this)),
       figure_(makeButton(tr("Back to figure"), "primary", this,
                          tr("Return to the figure with this run"))),
       export_(new MenuButton(commandButtonLabel("export"), look, this)),
+      inspect_(makeCommandButton("right", "link", this)),
       menu_(new QToolButton(this)) {
     setRole(this, "panel");
     home_->setToolTip(commandTooltip("home"));
     home_->setAccessibleName(tr("Lockstep start page"));
     export_->setToolTip(tr("Copy, save, or make a figure"));
+    setRole(export_, "link");
+    inspect_->setCheckable(true);
+    requestOnClick(inspect_, u"right"_s);
+    connect(inspect_, &QPushButton::clicked, this, [this] { inspect_->setChecked(isInspecting_); });
     requestOnClick(present_, u"present"_s);
     requestOnClick(figure_, u"makeFigure"_s);
     setRole(menu_, "tool");
@@ -55,14 +63,19 @@ HeaderBar::HeaderBar(Session& session, const Look& look, QMenuBar& menuBar, QWid
     subtitle_->setMinimumWidth(1);
     setRole(subtitle_, "muted");
     auto* layout = new QHBoxLayout(this);
-    addToBox(layout, {home_, crumbs_, subtitle_, chooser_, modeSwitch_});
+    addToBox(layout, {home_, crumbs_, subtitle_, chooser_, gap_, modeSwitch_});
     rowIn(status_);
     status_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     layout->addWidget(status_, 1);
     layout->addStretch(0);
-    addToBox(layout, {lights_, present_, figure_, export_, menu_});
+    addToBox(layout, {lights_, present_, figure_, export_, inspect_, menu_});
     connect(&session_, &Session::runChanged, this, &HeaderBar::refresh);
     connect(&session_, &Session::lessonChanged, this, &HeaderBar::refresh);
+    connect(&session_, &Session::stageBarChanged, this, [this] {
+        if (plain_ || !runShown_) return;
+        const std::string name = session::runTitle(session_.simulation());
+        if (std::exchange(runName_, name) != name) fit();
+    });
     connect(&session_, &Session::setUpToggled, this, &HeaderBar::fit);
     connect(&look_, &Look::changed, this, &HeaderBar::applyLook);
     applyLook();
@@ -82,6 +95,8 @@ void HeaderBar::applyLook() {
     home_->setStyleSheet(
         u"QPushButton { font-size: %1px; font-weight: 700; color: %2; }"_s.arg(look_.pixels(15))
             .arg(look_.color(Ink::text).name()));
+    chooser_->setStyleSheet(
+        u"QPushButton { font-size: %1px; font-weight: 600; }"_s.arg(look_.pixels(15)));
     refresh();
 }
 
@@ -97,14 +112,18 @@ void HeaderBar::fit() {
     const bool isWide = width() >= look_.pixels(1200);
     status_->setVisible(isSandbox);
     figure_->setVisible(runShown_ && !editing_ && isFigureWaiting_);
-    home_->setText((runShown_ || isComparing_) && !isWide ? QString() : u" Lockstep"_s);
+    home_->setText(isSandbox || isComparing_ || (runShown_ && !isWide) ? QString()
+                                                                       : u" Lockstep"_s);
+    inspect_->setVisible(isSandbox && !editing_ && !session_.isSettingUp());
+    const bool hasModes = isInspecting_ || editing_ || session_.isSettingUp();
+    gap_->hide();
     const int statusWidth = isSandbox ? look_.pixels(130) : 0;
     for (int level = 6; level >= 0; --level) {
         subtitle_->setVisible(runShown_ && !isSandbox && !subtitle_->text().isEmpty() && level > 5);
         if (isSandbox) chooser_->refresh(place_, level < 5);
         export_->setVisible((isComparing_ || (runShown_ && !editing_)) && level > 3);
         present_->setVisible((isComparing_ || (isSandbox && !editing_)) && level > 2);
-        modeSwitch_->setVisible((isComparing_ || isSandbox) && level > 1);
+        modeSwitch_->setVisible((isComparing_ || (isSandbox && hasModes)) && level > 1);
         if (compareChooser_) {
             compareChooser_->setVisible(isComparing_ && level > 0);
             compareInvariants_->setVisible(isComparing_ && level > 4);
@@ -119,8 +138,27 @@ void HeaderBar::fit() {
         int words = 0;
         for (const QLabel* label : {crumbs_, subtitle_})
             words += label->isHidden() ? 0 : label->sizeHint().width();
-        if (layout()->minimumSize().width() + words + statusWidth <= width()) return;
+        if (layout()->minimumSize().width() + words + statusWidth <= width())
+            return centerModeSwitch();
     }
+}
+
+void HeaderBar::centerModeSwitch() {
+    if (modeSwitch_->isHidden()) return;
+    int before = layout()->contentsMargins().left() + layout()->spacing();
+    for (int i = 0; i < layout()->indexOf(modeSwitch_); ++i) {
+        if (const QLayoutItem* item = layout()->itemAt(i); !item->isEmpty())
+            before += item->sizeHint().width() + layout()->spacing();
+    }
+    const int spare = width() - layout()->sizeHint().width() - look_.pixels(140);
+    const int gap = std::min(spare, (width() - modeSwitch_->sizeHint().width()) / 2 - before);
+    gap_->setFixedWidth(std::max(0, gap));
+    gap_->setVisible(gap > 0);
+}
+
+void HeaderBar::setInspecting(bool isInspecting) {
+    inspect_->setChecked(isInspecting);
+    if (std::exchange(isInspecting_, isInspecting) != isInspecting) fit();
 }
 
 void HeaderBar::setSubtitle(const QString& subtitle) {
@@ -132,7 +170,7 @@ void HeaderBar::setStatus(QWidget* status) { status_->layout()->addWidget(status
 
 void HeaderBar::setCompareWidgets(QWidget* chooser, QWidget* invariants) {
     auto* row = static_cast<QBoxLayout*>(layout());
-    row->insertWidget(row->indexOf(modeSwitch_), compareChooser_ = chooser);
+    row->insertWidget(row->indexOf(gap_), compareChooser_ = chooser);
     row->insertWidget(row->indexOf(lights_), compareInvariants_ = invariants);
 }
 
@@ -224,7 +262,7 @@ void HeaderBar::refresh() {
     }
     if (!session_.hasRun()) return;
     const QString topic = QString::fromStdString(session_.lesson().topic().title).toHtmlEscaped();
-    place_ = tr("Sandbox");
+    place_.clear();
     if (editing_) {
         place_ = tr("Editor");
     } else if (session_.lesson().isOnPage()) {
@@ -232,7 +270,8 @@ void HeaderBar::refresh() {
     } else if (!session_.runName().isEmpty()) {
         place_ = QFileInfo(session_.runName()).completeBaseName();
     }
-    showCrumbs({topic}, place_, !editing_ && session_.lesson().isOnPage());
+    showCrumbs({topic}, place_.isEmpty() ? tr("Sandbox") : place_,
+               !editing_ && session_.lesson().isOnPage());
 }
 
 void HeaderBar::paintEvent(QPaintEvent* event) {

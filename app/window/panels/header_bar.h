@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window's header: where the user is, the mode, and the Present and Export buttons.
+// The window's header: where the user is, the mode, and Present, Export and Inspect.
 #pragma once
 
 #include <QLabel>
@@ -30,6 +30,8 @@ public:
     void setPlain(bool plain);
     // The lesson editor has its own Present and Export buttons.
     void setEditing(bool editing);
+    // The mode switch is part of Inspect.
+    void setInspecting(bool isInspecting);
     // The open lesson's subtitle, which follows its title if there is room.
     void setSubtitle(const QString& subtitle);
     // Shows this widget in the middle of the header while the sandbox is open.
@@ -50,6 +52,7 @@ public:
     QToolButton* menuButton() { return menu_; }
     QPushButton* presentButton() { return present_; }
     QPushButton* exportButton() { return export_; }
+    QPushButton* inspectButton() { return inspect_; }
     QPushButton* homeButton() { return home_; }
 
 Q_SIGNALS:
@@ -64,6 +67,7 @@ private:
     void refresh();
     void applyLook();
     void fit();
+    void centerModeSwitch();
     QWidget* buildModeSwitch();
     void requestOnClick(QPushButton* button, const QString& id);
     void showCrumbs(QStringList parentsHtml, const QString& page, bool linksToParent);
@@ -72,10 +76,12 @@ private:
     const Look& look_;
     QMenuBar& menuBar_;
     std::function<bool()> canSetUp_;
-    QString place_;
+    QString place_;  // empty for a scenario or the user's own run
+    std::string runName_;
     bool plain_ = false;
     bool trailLinksToParent_ = false;
     bool editing_ = false;
+    bool isInspecting_ = false;
     bool runShown_ = true;
     bool isFigureWaiting_ = false;
     bool isComparing_ = false;
@@ -87,12 +93,14 @@ private:
     QLabel* crumbs_;
     QLabel* subtitle_;
     ScenarioChooser* chooser_;
+    QWidget* gap_;  // centers the mode switch
     QWidget* modeSwitch_;
     QWidget* status_;
     InvariantLights* lights_;
     QPushButton* present_;
     QPushButton* figure_;
     QPushButton* export_;
+    QPushButton* inspect_;
     QToolButton* menu_;
 };
 

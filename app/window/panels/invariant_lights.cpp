@@ -4,6 +4,9 @@
 #include <QPainter>
 #include <algorithm>
 
+#include "nodes/program.h"
+#include "session/playback/narration.h"
+#include "session/run/mend.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
@@ -193,6 +196,23 @@ void InvariantLights::fillMenu(QMenu& menu) {
             entry->setIcon(iconFor(Sign::holds, look_, Ink::yes));
         }
     }
+    addRestoreEntry(menu);
+}
+
+// Flaws do not affect the user's own program.
+void InvariantLights::addRestoreEntry(QMenu& menu) {
+    const Timeline& timeline = session_.timeline();
+    const auto first = session::firstViolation(timeline);
+    if (!first || session_.lesson().isOnPage() || nodes::usesOwnProgram(timeline) ||
+        !session::hasFlaws(timeline, first->step))
+        return;
+    menu.addSeparator();
+    QAction* restore = menu.addAction(tr("Restore the rule"));
+    restore->setToolTip(tr("Replay this run without its flaws"));
+    // Queued, because the new run replaces the lights.
+    connect(
+        restore, &QAction::triggered, this, [this] { session_.run().restoreRules(); },
+        Qt::QueuedConnection);
 }
 
 }  // namespace lockstep::window

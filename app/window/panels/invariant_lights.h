@@ -56,6 +56,7 @@ private:
     void refresh();
     void showLights();
     void applyLook();
+    void addRestoreEntry(QMenu& menu);
     void listProblems(QMenu& menu);
 
     Session& session_;

@@ -5,7 +5,6 @@
 
 #include "window/call_later.h"
 #include "window/lesson/footer.h"
-#include "window/panels/narration_bar.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/message_label.h"
@@ -21,7 +20,6 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
       look_(look),
       parts_(rowIn(this)),
       buttons_(new QHBoxLayout),
-      narration_(new NarrationBar(session, look, 1, this)),
       message_(new MessageLabel(this)),
       back_(new QPushButton(u"‹"_s, this)),
       step_(new QPushButton(tr("Step ›"), this)),
@@ -33,25 +31,22 @@ LessonBar::LessonBar(Session& session, const Look& look, QWidget* parent)
     // The bar's content must not keep the column from getting narrow enough to rearrange it.
     parts_->setSizeConstraint(QLayout::SetNoConstraint);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    narration_->setPlain(true);
     back_->setToolTip(commandTooltip("back"));
     back_->setAccessibleName(tr("Step back"));
     step_->setAccessibleName(tr("Step"));
     play_->setToolTip(commandTooltip("play"));
     sandbox_->setToolTip(tr("Open this simulation in the sandbox (O)"));
     message_->setAccessibleName(tr("Message"));
-    addToBox(parts_, {{narration_, 1}, {message_, 1}, buttons_});
-    buttons_->addStretch(0);
+    message_->hide();
+    addToBox(parts_, {{message_, 1}, buttons_});
+    buttons_->addStretch(1);
     for (QWidget* button : {back_, step_, play_, compare_, sandbox_})
         buttons_->addWidget(button);
     setUpDelay(messageTimer_, readingMilliseconds, this, [this] { say({}); });
     connect(back_, &QPushButton::clicked, this, [this] { session_.run().back(); });
     connect(step_, &QPushButton::clicked, this, [this] { session_.run().step(); });
     connect(play_, &QPushButton::clicked, this, [this] { session_.playback().toggle(); });
-    connect(&session_, &Session::moved, this, [this] {
-        say({});
-        refresh();
-    });
+    connect(&session_, &Session::moved, this, [this] { say({}); });
     connect(&session_, &Session::lessonChanged, this, &LessonBar::refresh);
     connect(&session_, &Session::askingChanged, this, &LessonBar::refresh);
     connect(&session_, &Session::playbackChanged, this, &LessonBar::refresh);
@@ -78,7 +73,6 @@ void LessonBar::applyLook() {
     // Wide enough for both of its labels, so that nothing moves.
     play_->setFixedWidth(look_.pixels(86));
     play_->setIconSize(QSize(look_.pixels(14), look_.pixels(14)));
-    say(said());
     refresh();
 }
 
@@ -90,6 +84,13 @@ void LessonBar::refresh() {
     compare_->setVisible(view.findings && !view.isAsking && !view.hidesResults);
     for (QPushButton* button : {back_, step_, play_, sandbox_})
         button->setVisible(!view.findings);
+    QString message = told_;
+    if (message.isEmpty() && view.findings && !view.isAsking && !view.hidesResults) {
+        const auto& verdict = view.findings->verdict;
+        message = QString::fromStdString(verdict.headline + ". " + verdict.detail).trimmed();
+    }
+    message_->setText(message);
+    message_->setVisible(!message.isEmpty());
     const bool canStep = session_.run().canStep();
     play_->setIcon(iconFor(playing ? Sign::pause : Sign::play, look_, drawing::Ink::text));
     play_->setText(playing ? tr("Pause") : tr("Play"));
@@ -102,12 +103,8 @@ void LessonBar::refresh() {
 }
 
 void LessonBar::say(const QString& message) {
-    // In a very small window, the diagram needs the narration's space.
-    const bool hasRoom = !isNarrow() || look_.height() != Look::Height::lowest;
-    message_->setText(message);
-    narration_->setVisible(hasRoom && message.isEmpty());
-    message_->setMinimumHeight(hasRoom ? narration_->minimumHeight() : 0);
-    message_->setVisible(!message.isEmpty());
+    told_ = message;
+    refresh();
     message.isEmpty() ? messageTimer_.stop() : messageTimer_.start();
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The bar below a lesson's diagram: the narration, the buttons that step the simulation, and the
-// way to the sandbox.
+// The bar below a lesson's diagram: the buttons that step the simulation, and the way to the
+// sandbox.
 #pragma once
 
 #include <QBoxLayout>
@@ -14,8 +14,6 @@
 
 namespace lockstep::window {
 
-class NarrationBar;
-
 class LessonBar final : public QWidget {
     Q_OBJECT
 
@@ -27,7 +25,7 @@ public:
     QPushButton* playButton() { return play_; }
     QPushButton* sandboxButton() { return sandbox_; }
     QPushButton* compareButton() { return compare_; }
-    // A status message, which replaces the narration for a few seconds.
+    // A message that answers a command for a few seconds, or else the result of a comparison.
     QString said() const { return message_->text(); }
 
 protected:
@@ -43,13 +41,13 @@ private:
     const Look& look_;
     QBoxLayout* parts_;
     QHBoxLayout* buttons_;
-    NarrationBar* narration_;
     QLabel* message_;
     QPushButton* back_;
     QPushButton* step_;
     QPushButton* play_;
     QPushButton* sandbox_;
     QPushButton* compare_;
+    QString told_;
     QTimer messageTimer_;
 };
 

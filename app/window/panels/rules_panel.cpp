@@ -36,7 +36,7 @@ RulesPanel::RulesPanel(Session& session, const Look& look, QWidget* parent)
     connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this,
             &RulesPanel::scrollToActiveRule, Qt::QueuedConnection);
     for (const auto changed :
-         {&Session::playbackChanged, &Session::spotlightChanged, &Session::askingChanged})
+         {&Session::playbackChanged, &Session::cueChanged, &Session::askingChanged})
         connect(&session_, changed, this, &RulesPanel::invalidate);
     setShowsAll(false);
 }

@@ -2,28 +2,31 @@
 #include "window/panels/scenario_chooser.h"
 
 #include "lesson/topic_groups.h"
+#include "session/commands/commands.h"
+#include "session/stage/stage_bar.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/plain_text.h"
+#include "window/widgets/roles.h"
 
 namespace lockstep::window {
 
 using namespace Qt::StringLiterals;
 
 ScenarioChooser::ScenarioChooser(Session& session, const Look& look, QWidget* parent)
-    : MenuButton(tr("Topic and scenario"), look, parent), session_(session), look_(look) {
+    : MenuButton(tr("Topic and scenario"), look, parent), session_(session) {
+    setRole(this, "flat");
     fillWhenShown(*menu(), [this](QMenu& entries) { fill(entries); });
 }
 
 void ScenarioChooser::refresh(const QString& place, bool isCompact) {
     const QString topic = QString::fromStdString(session_.topic().title);
-    QString name = place;
-    setToolTip(tr("Choose a scenario or another topic"));
-    if (const auto index = session_.sandbox().scenario(); index && session_.runName().isEmpty()) {
-        const lesson::Sandbox::Example& scenario = session_.sandbox().content().scenarios[*index];
-        name = QString::fromStdString(scenario.name);
-        setToolTip(QString::fromStdString(scenario.description));
-    }
-    setText(withoutKey(isCompact ? topic : topic + u"  ›  "_s + name));
+    const QString name =
+        place.isEmpty() ? QString::fromStdString(session::runTitle(session_.simulation())) : place;
+    const lesson::Sandbox::Example* scenario = session_.sandbox().example();
+    setToolTip(scenario && name.toStdString() == scenario->name
+                   ? QString::fromStdString(scenario->description)
+                   : tr("Choose a scenario or another topic"));
+    setText(withoutKey(isCompact ? topic : topic + u" › "_s + name));
     setAccessibleName(tr("Topic and scenario: %1, %2").arg(topic, name));
 }
 
@@ -40,7 +43,10 @@ void ScenarioChooser::addScenarios(QMenu& menu) {
 void ScenarioChooser::fill(QMenu& menu) {
     addScenarios(menu);
     menu.addSeparator();
-    menu.addAction(commandButtonLabel("restart"), this, &ScenarioChooser::restart);
+    menu.addAction(commandButtonLabel("restart"), this, [this] {
+        if (session_.isSettingUp()) session_.setUp().cancel();
+        perform(*session::findCommand("restart"), session_.simulation());
+    });
     addTopics(menu);
 }
 
@@ -60,14 +66,9 @@ void ScenarioChooser::addTopics(QMenu& menu) {
     menu.addMenu(others);
 }
 
-void ScenarioChooser::restart() {
-    const auto current = session_.sandbox().scenario();
-    current ? open(*current) : session_.run().goToStart();
-}
-
 void ScenarioChooser::open(std::size_t scenario) {
     if (session_.isSettingUp()) session_.setUp().cancel();
-    session_.run().tell(session_.sandbox().openScenario(scenario, !look_.reducedMotion()));
+    session_.run().tell(session_.sandbox().openScenario(scenario));
 }
 
 }  // namespace lockstep::window

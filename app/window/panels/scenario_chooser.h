@@ -13,12 +13,10 @@ class ScenarioChooser final : public MenuButton {
 public:
     ScenarioChooser(Session& session, const Look& look, QWidget* parent);
 
-    // `place` names a run that is not a scenario. A compact button shows only the topic.
+    // Unless it is empty, `place` replaces the run's name. A compact button shows only the topic.
     void refresh(const QString& place, bool isCompact);
     void addScenarios(QMenu& menu);
     void addTopics(QMenu& menu);
-    // Opens the current scenario again. Any other run goes back to its start.
-    void restart();
 
 Q_SIGNALS:
     void topicChosen(const QString& id);
@@ -28,7 +26,6 @@ private:
     void open(std::size_t scenario);
 
     Session& session_;
-    const Look& look_;
 };
 
 }  // namespace lockstep::window

@@ -17,7 +17,7 @@ SidePanel::SidePanel(Session& session, const Look& look, QWidget* parent)
     setRole(this, "panel");
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);
-    tabs_->setAccessibleName(tr("Side panel"));
+    tabs_->setAccessibleName(tr("Inspect"));
     tabs_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     tabs_->tabBar()->setExpanding(false);
     rules_ = new RulesPanel(session_, look_, tabs_);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sandbox's side panel: the tabs and the settings.
+// Inspect's side panel: the tabs and the settings.
 #pragma once
 
 #include <QLabel>

@@ -68,7 +68,7 @@ SpaceTimeView::SpaceTimeView(Session& session, const Look& look, FormView& forms
         rebuild();
     });
     connect(&session_, &Session::askingChanged, this, [this] { rebuild(); });
-    connect(&session_, &Session::spotlightChanged, this, [this] {
+    connect(&session_, &Session::cueChanged, this, [this] {
         if (session_.playback().explanation() || !options_.causes.empty()) rebuild();
     });
     connect(&look_, &Look::changed, this, [this] { rebuild(); });

@@ -12,7 +12,6 @@
 
 #include "base/stable_sort.h"
 #include "builder/positions.h"
-#include "session/playback/reached_milestones.h"
 #include "theme/fonts.h"
 #include "window/widgets/plain_text.h"
 
@@ -93,7 +92,6 @@ TimelineStrip::TimelineStrip(Session& session, const Look& look,
     connect(&session_, &Session::lessonChanged, this, &TimelineStrip::follow);
     connect(&session_, &Session::historyChanged, this, &TimelineStrip::follow);
     connect(&session_, &Session::moved, this, &TimelineStrip::follow);
-    connect(&session_, &Session::spotlightChanged, this, [this] { update(); });
     connect(&session_, &Session::timeShown, this, [this] {
         // The page can end between two steps.
         model_.handle() < trackWidth() ? update() : follow();
@@ -265,8 +263,8 @@ void TimelineStrip::paintTicks(QPainter& painter) const {
 void TimelineStrip::paintMilestones(QPainter& painter) const {
     constexpr double radius = strip_layout::diamondRadius;
     const auto& milestones = model_.view().milestones;
-    const std::size_t reached =
-        session::reachedMilestones(model_.view(), session_.playback(), session_.timeline());
+    const auto reached = static_cast<std::size_t>(std::ranges::count_if(
+        milestones, [this](const auto& one) { return one.step <= session_.timeline().step(); }));
     for (std::size_t i = 0; i < milestones.size(); ++i) {
         const session::TimelineMilestone& milestone = milestones[i];
         const double x = milestone.x;

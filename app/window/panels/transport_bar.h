@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sandbox's playback row: step and play buttons, the timeline, the pace and the speed.
+// Inspect's row below the diagram: the Step buttons, the timeline, the branches, the pace and the
+// speed.
 #pragma once
 
 #include <QPushButton>
@@ -16,10 +17,9 @@ class TransportBar final : public QWidget {
 public:
     TransportBar(Session& session, const Look& look, QWidget* timeline, QWidget* parent);
 
-    QPushButton* playButton() { return play_; }
     QPushButton* stepButton() { return step_; }
     QPushButton* backButton() { return back_; }
-    QPushButton* nextButton() { return next_; }
+    QPushButton* branchButton() { return branch_; }
     QPushButton* speedButton() { return speed_; }
 
 protected:
@@ -27,20 +27,20 @@ protected:
 
 private:
     void fit();
-    void showPlayback();
+    void showSpeed();
+    void showPosition();
     void addSpeeds(QMenu& menu);
+    void addBranches(QMenu& menu);
 
     Session& session_;
     const Look& look_;
     QPushButton* back_;
-    QPushButton* play_;
     QPushButton* step_;
-    QPushButton* next_;
+    QPushButton* branch_;
     QPushButton* guided_;
     QPushButton* steady_;
     QWidget* pace_;
     QPushButton* speed_;
-    bool hasLabels_ = true;
 };
 
 }  // namespace lockstep::window

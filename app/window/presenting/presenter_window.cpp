@@ -104,6 +104,7 @@ PresenterWindow::PresenterWindow(PresentationWindow& audience, const Look& look)
     connect(&looks_, &QTimer::timeout, this, &PresenterWindow::refreshPresentation);
     connect(&audience_.player(), &StopPlayer::changed, this, &PresenterWindow::refresh);
     connect(&audience_.words(), &PresentationText::pageTurned, this, &PresenterWindow::refresh);
+    connect(&audience_.shownSession(), &Session::stageBarChanged, this, &PresenterWindow::refresh);
     audience_.numbers().promptChanged.subscribe(lifetime_, [this] { refreshPosition(); });
     now_->setObjectName(u"currentSlide"_s);
     now_->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -240,11 +241,12 @@ void PresenterWindow::refreshNotes() {
     QString html = stop ? htmlOf(stop->notes, look_) : QString();
     // This includes the text that does not fit on the slide.
     if (stop && !stop->text.empty()) html += u"<hr>"_s + htmlOf(stop->text, look_);
-    if (audience_.words().isLive()) {
-        const session::Narration full = audience_.shownSession().playback().narration({}, false);
-        html.prepend(QString::fromStdString(full.what + ' ' + full.why).toHtmlEscaped());
+    const bool isLive = audience_.words().isLive();
+    if (const session::Cue* cue = isLive ? audience_.shownSession().presenter().cue() : nullptr) {
+        html.prepend(
+            QString::fromStdString(cue->plainSentence() + ' ' + cue->reason).toHtmlEscaped());
     }
-    if (html.isEmpty()) html = tr("<p>No notes for this slide.</p>");
+    if (html.isEmpty() && !isLive) html = tr("<p>No notes for this slide.</p>");
     if (notes_->property("shown").toString() == html) return;
     notes_->setProperty("shown", html);
     notes_->document()->setDefaultFont(look_.words(17));

@@ -207,7 +207,7 @@ void Presenting::openLesson(const ShelfLesson& lesson, std::optional<std::size_t
 
 void Presenting::openInOwnSession(session::Presentation talk) {
     session_ = std::make_unique<Session>(parts_.session.catalog());
-    session_->playback().copySettings(parts_.session.playback());
+    session_->playback().speed.copy(parts_.session.playback().speed);
     asker_ = std::make_unique<NextAsker>(*session_, [] { return false; });
     open(*session_, *asker_, std::move(talk));
 }

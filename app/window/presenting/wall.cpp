@@ -60,6 +60,7 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     look_.setReducedMotion(windowLook.reducedMotion());
     player_ = new StopPlayer(session_, look_, std::move(talk), this);
     session_.setInputWindow(this);
+    session_.presenter().hasLinks = false;
     forms_ = std::make_unique<FormView>(session_, look_, this);
     sheets_ = std::make_unique<Sheets>(look_, this);
     build(asker);
@@ -114,6 +115,8 @@ PresentationWindow::~PresentationWindow() {
     menuMargin_.reset();
     delete toolbar_;
     forms_.reset();
+    session_.presenter().hasLinks = true;
+    session_.presenter().liveFigures.reset();
     session_.setInputWindow(nullptr);
 }
 
@@ -175,12 +178,12 @@ void PresentationWindow::placeWidgets() {
     const QRect diagram = words_->toWidget(placement.diagram);
     if (session_.isSettingUp()) {
         const double scale = zoom_ * slideScale() * controlScale * setUpShare;
-        view_->setPresentationRoom(
-            {std::max(words_->width() / scale, figures::slideDiagramSize.width),
-             std::max(words_->height() / scale, figures::slideDiagramSize.height)});
+        view_->setSlideArea({std::max(words_->width() / scale, figures::slideDiagramSize.width),
+                             std::max(words_->height() / scale, figures::slideDiagramSize.height)});
     } else if (words_->hasDiagram()) {
-        view_->setPresentationRoom(placement.diagramSize(), words_->liveFigures());
+        view_->setSlideArea(placement.diagramSize());
     }
+    view_->setLiveFigures(words_->liveFigures());
     if (session_.isSettingUp() || words_->hasDiagram())
         view_->setGeometry(session_.isSettingUp() ? words_->rect() : diagram);
     spaceTime_->setGeometry(diagram);
@@ -191,8 +194,7 @@ void PresentationWindow::placeWidgets() {
     actionLine_->setGeometry(words_->toWidget(messageArea()));
 }
 
-// The action line takes the footer's place. A live run has none, and its headline must stay
-// visible.
+// The action line takes the footer's place. A live run has none, and its callout may be there.
 drawing::Rect PresentationWindow::messageArea() const {
     constexpr double liveTop = 8;
     drawing::Rect area = slides::footerArea(words_->page().size);
@@ -200,11 +202,9 @@ drawing::Rect PresentationWindow::messageArea() const {
     return area;
 }
 
-// The toolbar uses the headline bar's upper margin, to cover less of the diagram.
 int PresentationWindow::toolbarBottom() const {
-    const auto bar =
-        static_cast<int>(slides::headlineBar(drawing::slideSize).height * slideScale());
-    return height() - (words_->isLive() ? bar : bar / 4) + bar / 8;
+    constexpr double margin = 12;
+    return height() - static_cast<int>(margin * slideScale());
 }
 
 QRect PresentationWindow::menuArea() const {
@@ -289,8 +289,7 @@ drawing::Figure PresentationWindow::slideFigure() const {
     const drawing::Rect area = words_->placement().diagram;
     if (showsSpaceTime_ && spaceTime_->stage()->figure()) {
         slides::addDiagram(page, *spaceTime_->stage()->figure(), area);
-    } else if (const auto diagram = view_->figureFor(view_->roomForFigure(), false);
-               diagram && !view_->isHidden()) {
+    } else if (const auto diagram = view_->stillFigure(); diagram && !view_->isHidden()) {
         slides::addDiagram(page, *diagram, area);
         page.time = std::max(page.time, view_->stage()->time());
     }

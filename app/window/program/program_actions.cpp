@@ -12,11 +12,10 @@
 #include "kernel/network_events.h"
 #include "kernel/short_text.h"
 #include "nodes/report.h"
-#include "session/playback/story.h"
 #include "window/panels/action_bar.h"
-#include "window/panels/failure_bar.h"
 #include "window/program/program_dialog.h"
 #include "window/runs/recorded_copy.h"
+#include "window/stage_view.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/roles.h"
 #include "window/workspace.h"
@@ -28,11 +27,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int visibleCommands = 7;
-
-void insertBefore(QWidget& sibling, QWidget* widget) {
-    auto* layout = static_cast<QBoxLayout*>(sibling.parentWidget()->layout());
-    layout->insertWidget(layout->indexOf(&sibling), widget);
-}
 
 // Rich text in which each link's target is a step. The schedule lists the faults that do not fit.
 QString faultLinks(const Timeline& timeline, Step failure) {
@@ -102,7 +96,7 @@ void ProgramActions::buildBar() {
     connect(runButton_, &QPushButton::clicked, this, [this] { openDialog(ProgramAction::run); });
 
     barHolder_ = new QWidget;
-    insertBefore(workspace_.failure(), barHolder_);
+    static_cast<QBoxLayout*>(workspace_.messages().layout())->insertWidget(0, barHolder_);
     barHolder_->hide();
     bar_ = new QFrame(barHolder_);
     columnIn(barHolder_)->addWidget(bar_);
@@ -122,7 +116,7 @@ void ProgramActions::buildBar() {
     status_->setMinimumWidth(1);  // a long path must not widen the window
     auto* row = rowIn(bar_, {}, 4);
     row->addWidget(status_, 1);
-    QWidget* previous = workspace_.actionBar().moreButton();
+    QWidget* previous = workspace_.stage().stage();
     const auto addButton = [&](const QString& title, const QString& tip, auto work) {
         auto* button = makeButton(title, "link", bar_);
         button->setToolTip(tip);
@@ -200,8 +194,8 @@ void ProgramActions::openDialog(ProgramAction action) {
         current.hasFailed = (result && result->status != ProgramResult::Status::passed) ||
                             (nodes::usesOwnProgram(timeline) && !timeline.breaks().empty());
         current.canAttach = refusal(ProgramAction::attach).isEmpty();
-        if (const auto outline = session_.sandbox().outline())
-            current.scenario = QString::fromStdString(outline->name);
+        if (const auto* scenario = session_.sandbox().example())
+            current.scenario = QString::fromStdString(scenario->name);
         if (nodes::usesOwnProgram(timeline) || !current.scenario.isEmpty() ||
             !timeline.setup().scenario.invariants.empty()) {
             current.workload = nodes::workloadOf(timeline);

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "lesson/link_ids.h"
-#include "session/playback/story.h"
 #include "window/lesson/panel.h"
 #include "window/runs/bookmarks.h"
 #include "window/runs/run_files.h"
@@ -142,7 +141,7 @@ bool LastRuns::restore() {
     const TopicInterface* draftTopic =
         last ? session_.catalog().find(last->draftTopic.toStdString()) : nullptr;
     if (draftTopic && (!session_.hasRun() || session_.lesson().isOnPage()))
-        session_.sandbox().openTopic(*draftTopic, false);
+        session_.sandbox().openTopic(*draftTopic);
     if (session_.hasRun()) {
         Q_EMIT restored();
         if (draftTopic == &session_.timeline().topic()) Q_EMIT draftRestored();
@@ -194,8 +193,7 @@ void RunKeeper::noteLatestRun() {
     LatestRun& latest = latestByTopic_[&run.timeline().topic()];
     if (!session_.isRunBorrowed()) {
         latest = {{run.sharedTimeline(), run.file()}, session_.sandbox().scenario()};
-        if (const auto outline = session_.sandbox().outline())
-            latest.opening = outline->opening.step;
+        latest.opening = session_.sandbox().openingStep();
     } else if (latest.timeline != run.sharedTimeline()) {
         borrowed_ = run.sharedTimeline();
     }

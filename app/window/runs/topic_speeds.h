@@ -20,16 +20,16 @@ inline void rememberSpeeds(Session& session, Settings& settings,
         const QString id = QString::fromStdString(session.topic().id);
         if (std::exchange(*current, id) == id) return;
         const figures::TopicFigures* drawn = figures.find(session.topic().id);
-        const double usual = drawn ? drawn->pace : session::Playback::usual;
+        const double usual = drawn ? drawn->pace : session::SpeedSetting::usual;
         const double chosen = settings.speed(id, usual);
-        session.playback().setTopicSpeed(usual);
-        session.playback().setSpeed(chosen);
+        session.playback().speed.setTopicSpeed(usual);
+        session.playback().speed.set(chosen);
     });
-    session.playback().setPace(settings.pace());
+    session.playback().speed.setPace(settings.pace());
     QObject::connect(&session, &Session::playbackChanged, &session, [&, current] {
-        settings.setPace(session.playback().pace());
+        settings.setPace(session.playback().speed.pace());
         if (session.hasRun() && current->toStdString() == session.topic().id)
-            settings.setSpeed(*current, session.playback().speed());
+            settings.setSpeed(*current, session.playback().speed.value());
     });
 }
 

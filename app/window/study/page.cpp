@@ -7,7 +7,6 @@
 
 #include "window/lesson/reading_look.h"
 #include "window/lesson/trial_view.h"
-#include "window/panels/narration_bar.h"
 #include "window/stage_view.h"
 #include "window/study/results.h"
 #include "window/widgets/announce.h"
@@ -76,11 +75,8 @@ void StudyPage::buildScene(const figures::FigureCatalog& figures) {
 
     session_.diagram().allowsActions = false;
     auto* stage = new StageView(session_, look_, figures, &forms_, scene_);
-    auto* narration = new NarrationBar(session_, look_, 1, scene_);
-    narration->setPlain(true);
-    addToBox(columnIn(scene_), {bar, {stage, 1}, narration});
+    addToBox(columnIn(scene_), {bar, {stage, 1}});
     stage->setClickTaker([this](const QString& markId) { return page_->takeClick(markId); });
-    connect(&session_, &Session::moved, narration, &NarrationBar::readAloud);
 }
 
 void StudyPage::showStatus() {

@@ -2,6 +2,7 @@
 #include "window/widgets/command_button.h"
 
 #include "session/commands/commands.h"
+#include "window/session.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -16,6 +17,11 @@ QString commandTooltip(const char* id) {
 
 QPushButton* makeCommandButton(const char* id, const char* role, QWidget* parent) {
     return makeButton(commandButtonLabel(id), role, parent, commandTooltip(id));
+}
+
+void performOnClick(QPushButton& button, const char* id, Session& session) {
+    QObject::connect(&button, &QPushButton::clicked, &session,
+                     [id, &session] { perform(*session::findCommand(id), session.simulation()); });
 }
 
 QFrame* makeSegments(std::initializer_list<QPushButton*> buttons, QWidget* parent) {
