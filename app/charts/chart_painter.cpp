@@ -42,14 +42,14 @@ public:
     Painter(const figures::Chart& value, const theme::Theme& theme, double scale, QSizeF room)
         : value_(value), theme_(theme), scale_(scale), room_(room) {}
 
-    std::unique_ptr<QChart> paint() {
+    std::unique_ptr<QChart> paint(const EarlierLines& earlier) {
         begin();
         if (value_.bars) {
             addBars();
         } else if (!value_.across.empty()) {
             addSweep();
         } else {
-            addLines();
+            addLines(earlier);
         }
         chart_->legend()->setVisible(false);
         return std::move(chart_);
@@ -126,7 +126,7 @@ private:
         series->attachAxis(up_);
     }
 
-    void addLines() {
+    void addLines(const EarlierLines& earlier) {
         const bool seconds = value_.until >= 2000;
         unit_ = seconds ? 1000 : 1;
         until_ = (value_.until > 0 ? value_.until : 1) / unit_;
@@ -135,8 +135,11 @@ private:
         across_ = time;
         up_ = axis(value_.least, value_.most, Qt::AlignLeft);
         addBands();
+        for (const figures::ChartLine& line : earlier.lines)
+            addLine(line, faded(linePen(line)), 0);
         for (const figures::ChartLine& line : value_.lines)
-            addLine(line);
+            addLine(line, linePen(line),
+                    earlier.lines.empty() ? until_ : earlier.currentEnd / unit_);
     }
 
     // One area a state, high where the state is: so the legend names each once. Told apart on grey
@@ -197,7 +200,8 @@ private:
         attach(area);
     }
 
-    void addLine(const figures::ChartLine& line) {
+    // Its last value holds until `end`, if that is later.
+    void addLine(const figures::ChartLine& line, const QPen& pen, double end) {
         auto* series = new QLineSeries;
         series->setName(asHtml(line.name));
         QList<QPointF> points;
@@ -206,9 +210,10 @@ private:
             if (!points.isEmpty()) points << QPointF(point.time / unit_, points.last().y());
             points << QPointF(point.time / unit_, point.value);
         }
-        if (!points.isEmpty()) points << QPointF(until_, points.last().y());
+        if (!points.isEmpty())
+            points << QPointF(std::max(end, points.last().x()), points.last().y());
         series->replace(points);
-        series->setPen(linePen(line));
+        series->setPen(pen);
         chart_->addSeries(series);
         attach(series);
     }
@@ -338,9 +343,16 @@ QFont chartFont(double size, double scale) {
     return font;
 }
 
+QPen faded(QPen pen) {
+    QColor color = pen.color();
+    color.setAlphaF(0.35F);
+    pen.setColor(color);
+    return pen;
+}
+
 std::unique_ptr<QChart> makeChart(const figures::Chart& chart, const theme::Theme& theme,
-                                  double scale, QSizeF room) {
-    return Painter(chart, theme, scale, room).paint();
+                                  double scale, QSizeF room, const EarlierLines& earlier) {
+    return Painter(chart, theme, scale, room).paint(earlier);
 }
 
 std::vector<LegendItem> legendOf(const figures::Chart& chart, const theme::Theme& theme,

@@ -9,6 +9,7 @@
 #include <memory>
 #include <vector>
 
+#include "charts/earlier_lines.h"
 #include "figures/chart.h"
 #include "theme/theme.h"
 
@@ -20,7 +21,10 @@ inline constexpr float futureVeilOpacity = 0.62F;
 // `scale` is the text size, where 1 is the default. The caller draws the title,
 // unit, legend and current time. Axes have as many numbers as `room` allows.
 std::unique_ptr<QChart> makeChart(const figures::Chart& chart, const theme::Theme& theme,
-                                  double scale, QSizeF room = {960, 540});
+                                  double scale, QSizeF room = {960, 540},
+                                  const EarlierLines& earlier = {});
+// The pen of an earlier line.
+QPen faded(QPen pen);
 
 // For words of a chart, so many pixels high at scale 1.
 QFont chartFont(double size, double scale);

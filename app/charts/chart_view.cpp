@@ -23,11 +23,12 @@ constexpr int between = 14;
 
 bool isOverTime(const figures::Chart& chart) { return !chart.bars && chart.across.empty(); }
 
+bool isSameLine(const figures::ChartLine& one, const figures::ChartLine& other) {
+    return one.ink == other.ink && one.number == other.number && one.points == other.points;
+}
+
 // Whether two charts differ at most in their current time.
 bool haveSameCurves(const figures::Chart& a, const figures::Chart& b) {
-    const auto isSameLine = [](const figures::ChartLine& one, const figures::ChartLine& other) {
-        return one.ink == other.ink && one.number == other.number && one.points == other.points;
-    };
     const auto isSameBand = [](const figures::ChartBand& one, const figures::ChartBand& other) {
         return one.from == other.from && one.until == other.until && one.name == other.name;
     };
@@ -113,12 +114,12 @@ public:
     explicit ChartPlot(QWidget* parent) : QChartView(parent) {}
 
     void display(const figures::Chart& value, const theme::Theme& theme, double scale, QSizeF room,
-                 bool hasSameCurves) {
+                 const EarlierLines& earlier, bool hasSameCurves) {
         const QPen pen(theme.color(drawing::Ink::muted), scale);
         const QColor ground = theme.color(drawing::Ink::ground);
         if (!hasSameCurves || pen != pen_ || ground != ground_ || room != room_) {
             const std::unique_ptr<QChart> previous(chart());
-            setChart(makeChart(value, theme, scale, room).release());
+            setChart(makeChart(value, theme, scale, room, earlier).release());
             std::tie(pen_, ground_, room_) = std::tie(pen, ground, room);
         }
         QRectF changed = future();
@@ -173,13 +174,20 @@ std::size_t ChartView::columns() const {
     return static_cast<std::size_t>(std::max(80, width() - 60));
 }
 
-void ChartView::show(figures::Chart chart, const theme::Theme& theme, double scale) {
-    const bool hasSameCurves = haveSameCurves(chart_, chart);
+void ChartView::show(figures::Chart chart, const theme::Theme& theme, double scale,
+                     EarlierLines earlier) {
+    const bool hasSameCurves = haveSameCurves(chart_, chart) &&
+                               earlier_.currentEnd == earlier.currentEnd &&
+                               std::ranges::equal(earlier_.lines, earlier.lines, isSameLine);
+    earlier_ = std::move(earlier);
     chart_ = std::move(chart);
     const QSizeF room(width(), std::max(view_->height(), static_cast<int>(leastPlot * scale)));
-    view_->display(chart_, theme, scale, room, hasSameCurves);
+    view_->display(chart_, theme, scale, room, earlier_, hasSameCurves);
     const QColor words = theme.color(drawing::Ink::text);
-    legend_->show(legendOf(chart_, theme, scale), chartFont(11, scale), words);
+    std::vector<LegendItem> legend = legendOf(chart_, theme, scale);
+    if (!earlier_.lines.empty())
+        legend.push_back({tr("Before the change"), faded(QPen(words, 2 * scale))});
+    legend_->show(std::move(legend), chartFont(11, scale), words);
     legend_->setFixedHeight(legend_->heightFor(width()));
     setMinimumHeight(legend_->height() + static_cast<int>(leastPlot * scale));
     setAccessibleName(descriptionOf(chart_));

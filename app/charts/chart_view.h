@@ -5,6 +5,7 @@
 #include <QWidget>
 #include <memory>
 
+#include "charts/earlier_lines.h"
 #include "figures/chart.h"
 #include "theme/theme.h"
 
@@ -20,9 +21,11 @@ public:
     explicit ChartView(QWidget* parent = nullptr);
     ~ChartView() override;
 
-    void show(figures::Chart chart, const theme::Theme& theme, double scale);
+    void show(figures::Chart chart, const theme::Theme& theme, double scale,
+              EarlierLines earlier = {});
     using QWidget::show;
     const figures::Chart& chart() const { return chart_; }
+    const EarlierLines& earlier() const { return earlier_; }
     // How many points side by side can be told apart.
     std::size_t columns() const;
 
@@ -34,6 +37,7 @@ protected:
 
 private:
     figures::Chart chart_;
+    EarlierLines earlier_;
     ChartPlot* view_;
     ChartLegend* legend_;
 };

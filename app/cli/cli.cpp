@@ -35,6 +35,7 @@ bool asksForHelp(const Words& words) {
 }
 
 bool isFile(const std::string& word) {
+    if (std::filesystem::path(word).filename() == "sandbox.yaml") return true;
     const std::string ending = inSmallLetters(std::filesystem::path(word).extension().string());
     const auto endings = wordsOf(openableFiles);
     return std::find(endings.begin(), endings.end(), ending) != endings.end();

@@ -36,7 +36,7 @@ add_library(lockstep_window STATIC
     study/beliefs.cpp study/exam_setup.cpp study/page.cpp study/results.cpp
     runs/bookmarks.cpp runs/kept_runs.cpp runs/last_runs.cpp runs/row_files.cpp runs/run_files.cpp
     runs/pack_files.cpp runs/recorded_copy.cpp runs/run_opening.cpp runs/runs_dialog.cpp
-    runs/kept_run_text.cpp
+    runs/kept_run_text.cpp runs/sandbox_file.cpp
     sections/own_lectures.cpp sections/sections.cpp tour_panel.cpp
     widgets/announce.cpp widgets/banner.cpp widgets/message_label.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp

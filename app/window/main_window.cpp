@@ -27,6 +27,7 @@
 #include "window/program/program_actions.h"
 #include "window/quit_on_signal.h"
 #include "window/runs/run_opening.h"
+#include "window/runs/sandbox_file.h"
 #include "window/runs/topic_speeds.h"
 #include "window/sections/sections.h"
 #include "window/stage_view.h"
@@ -80,6 +81,7 @@ MainWindow::MainWindow(const Catalog& catalog, const figures::FigureCatalog& fig
                               {saveWarning_, banner_, &lastRuns_->offer(), catchingUp});
     notices_->prefer(workspace_->messages());
     connectParts();
+    connectFiles();
     connectLearning();
     connectCourses();
     connectStartPage();
@@ -225,7 +227,6 @@ void MainWindow::connectParts() {
     connect(&learnPage_->course(), &CourseView::sandboxRequested, this, [this](const QString& id) {
         if (const TopicInterface* topic = catalog_.find(id.toStdString())) startTopic(*topic);
     });
-    connect(files_.get(), &FileActions::opened, this, &MainWindow::showOpened);
     connect(&session_, &Session::savedFileReported, banner_,
             [this](const QString& message) { banner_->complain(message); });
     connect(&sheets_, &Sheets::changed, this, &MainWindow::enableCommands);
@@ -257,6 +258,14 @@ void MainWindow::connectParts() {
     constexpr int keptEvery = 15'000;
     connect(looks, &QTimer::timeout, this, &MainWindow::keepSettings);
     looks->start(keptEvery);
+}
+
+void MainWindow::connectFiles() {
+    connect(files_.get(), &FileActions::opened, this, &MainWindow::showOpened);
+    auto* sandboxFile = new SandboxFile(session_, *banner_, files_.get());
+    connect(sandboxFile, &SandboxFile::opened, this, &MainWindow::showOpened);
+    files_->addOpener(u"sandbox.yaml"_s,
+                      [sandboxFile](const QString& path) { return sandboxFile->open(path); });
 }
 
 void MainWindow::navigate(WindowCommands::Destination destination) {

@@ -115,6 +115,7 @@ private:
     void buildCompareMode();
     bool showsTopic(const TopicInterface& topic) const;
     void connectParts();
+    void connectFiles();
     void connectLearning();
     void connectStartPage();
     // Points the start page's Continue button at the latest unfinished work.

@@ -102,11 +102,11 @@ void StageView::readAloud() {
         if (!isSecret && !session::hidesFlaws(page)) cue = session_.playback().cue();
     }
     if (!cue) return void(announced_ = {});
-    const bool isWhy = session_.presenter().isWhyOpen() && !cue->reason.empty();
+    const std::string reason = session_.presenter().reason();
     const bool isNew = announced_ != std::pair(cue->step, cue->sentence);
     announced_ = {cue->step, cue->sentence};
-    if (isNew || isWhy)
-        announce(*this, QString::fromStdString(isWhy ? cue->reason : cue->plainSentence()));
+    if (isNew || !reason.empty())
+        announce(*this, QString::fromStdString(reason.empty() ? cue->plainSentence() : reason));
 }
 
 void StageView::connectInput() {

@@ -207,6 +207,9 @@ const SandboxController::Origin* SandboxController::originOf(const Timeline& tim
 std::optional<std::size_t> SandboxController::scenario() const {
     const Origin* origin = run_.hasTimeline() ? originOf(run_.timeline()) : nullptr;
     if (!origin) return std::nullopt;
+    // The topic's file may have been reloaded since.
+    if (origin->scenario >= contentOf(run_.timeline().topic()).scenarios.size())
+        return std::nullopt;
     // The scenario's name and description would be wrong for another protocol.
     if (origin->isChanged &&
         !keepsHeaderChoices(
@@ -220,10 +223,8 @@ std::vector<figures::ChartSpec> SandboxController::charts(
     const figures::TopicFigures* topic) const {
     auto all = figures::chartsOf(run_.timeline().topic().info(),
                                  topic ? topic->charts : std::vector<figures::ChartSpec>());
-    const Origin* origin = originOf(run_.timeline());
-    for (std::size_t i = all.size(); origin && i > 1; --i) {
-        if (all[i - 1].id == content().scenarios[origin->scenario].chart.name)
-            std::swap(all[i - 1], all[i - 2]);
+    for (std::size_t i = all.size(); example_ && i > 1; --i) {
+        if (all[i - 1].id == example_->chart.name) std::swap(all[i - 1], all[i - 2]);
     }
     return all;
 }

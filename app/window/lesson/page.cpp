@@ -160,8 +160,11 @@ void LessonPage::fit(bool keepsTask) {
     controller_.layOut(
         [this](const auto& text, bool withTask) { return content_->fits(text, withTask); },
         keepsTask);
-    const Card card = screen() == Screen::scene ? Card::upcoming : Card::shown;
-    content_->display(controller_.view().text, screen() == Screen::text ? Card::absent : card);
+    const session::PageScreens::Text text = controller_.view().text;
+    Card card = screen() == Screen::scene ? Card::upcoming : Card::shown;
+    if (screen() == Screen::text)
+        card = isWatching() && text.empty() ? Card::upcoming : Card::absent;
+    content_->display(text, card);
     updateFooter();
     std::vector<QWidget*> order = content_->focusOrder();
     const std::vector<QWidget*> buttons = footer_->focusOrder();

@@ -130,8 +130,9 @@ void TrialView::refresh() {
 }
 
 QString TrialView::whereFactsAgree() const {
-    const auto left = stage(0).stillFigure({640, 480});
-    const auto right = stage(1).stillFigure({640, 480});
+    constexpr drawing::Size size{640, 480};
+    const auto left = stage(0).stillFigure(size);
+    const auto right = stage(1).stillFigure(size);
     const bool diagramsDiffer = left && right && left->marks != right->marks;
     return QString::fromStdString(
         session::ComparisonRun::describeAgreement(diagramsDiffer, isAtEnd()));

@@ -22,6 +22,7 @@ ChartsPanel::ChartsPanel(Session& session, const Look& look, const figures::Figu
       session_(session),
       look_(look),
       figures_(figures),
+      history_(session.simulation()),
       chooser_(new ChoiceBox(look, this)),
       view_(new charts::ChartView(this)) {
     chooser_->setAccessibleName(tr("Chart"));
@@ -67,8 +68,10 @@ void ChartsPanel::refresh() {
     if (!isVisible() || !session_.hasRun()) return;
     listCharts();
     if (specs_.empty()) return;
-    view_->show(figures::chartOf(session_.timeline(), chosen(), view_->columns()), look_.theme(),
-                look_.textSize());
+    figures::Chart current = figures::chartOf(session_.timeline(), chosen(), view_->columns());
+    charts::EarlierLines earlier{.currentEnd = current.until};
+    earlier.lines = history_.earlierLines(current);
+    view_->show(std::move(current), look_.theme(), look_.textSize(), std::move(earlier));
     const figures::Chart& chart = view_->chart();
     const QString title = QString::fromStdString(
         chart.unit.empty() ? chart.title : chart.title + " (" + chart.unit + ')');

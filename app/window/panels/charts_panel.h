@@ -8,6 +8,7 @@
 
 #include "charts/chart_view.h"
 #include "figures/catalog.h"
+#include "session/sandbox/chart_history.h"
 #include "window/look.h"
 #include "window/session.h"
 
@@ -40,6 +41,7 @@ private:
     Session& session_;
     const Look& look_;
     const figures::FigureCatalog& figures_;
+    session::ChartHistory history_;
     QComboBox* chooser_;
     charts::ChartView* view_;
     std::vector<figures::ChartSpec> specs_;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "session/commands/commands.h"
+#include "session/playback/cue_table.h"
 #include "session/stage/stage_bar.h"
 #include "window/widgets/command_button.h"
 #include "window/widgets/icons.h"

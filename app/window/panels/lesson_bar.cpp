@@ -3,6 +3,7 @@
 
 #include <QResizeEvent>
 
+#include "experiment/findings.h"
 #include "window/call_later.h"
 #include "window/lesson/footer.h"
 #include "window/widgets/command_button.h"

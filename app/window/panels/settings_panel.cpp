@@ -115,7 +115,10 @@ void SettingsPanel::rebuild() {
         return a.setting == b.setting && a.group == b.group;
     };
     std::vector<DialEditor*> kept(list_.rows.size());
-    if (std::exchange(builtFor_, &session_.topic()) != &session_.topic()) {
+    // A reloaded sandbox file has other labels.
+    const lesson::Sandbox* file = &lesson::builtInSandbox(session_.topic().id);
+    builtFor_ = &session_.topic();
+    if (std::exchange(builtFrom_, file) != file) {
         qDeleteAll(editors_);
         qDeleteAll(presets_);
     } else if (old.serverCount == list_.serverCount &&

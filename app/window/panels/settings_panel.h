@@ -64,6 +64,7 @@ private:
     std::vector<DialEditor*> editors_;  // one for each row of list_
     std::vector<PresetRow*> presets_;   // the same, but null for a row without presets
     const TopicInfo* builtFor_ = nullptr;
+    const lesson::Sandbox* builtFrom_ = nullptr;
     bool isNewRun_ = true;
 };
 

@@ -138,7 +138,7 @@ void ProgramActions::buildBar() {
 void ProgramActions::buildScheduleList() {
     scheduleBox_ = new QWidget;
     setRole(scheduleBox_, "bar");
-    insertBefore(*workspace_.tabs(), scheduleBox_);
+    static_cast<QBoxLayout*>(workspace_.sidePanel().layout())->insertWidget(0, scheduleBox_);
     scheduleBox_->hide();
     scheduleList_ = new QListWidget(scheduleBox_);
     scheduleList_->setObjectName(u"programSchedule"_s);
