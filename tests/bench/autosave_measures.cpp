@@ -72,14 +72,14 @@ private:
 };
 
 void timeDocuments(window::MainWindow& window, AutosaveTimer& timer) {
-    window.startTopic(*window.catalog().find("raft"), false);
+    window.startTopic(*window.catalog().find("raft"));
     session::Run& run = window.session().run();
     run.act("crash S2");
     run.change([](Timeline& timeline) { timeline.runUntil(std::chrono::minutes(5)); });
     timer.repeat([&](int) { run.step(); }, [&] { window.lastRuns().keeper().keep(); });
     timer.addRow("a Raft run of five minutes");
 
-    window.startTopic(*window.catalog().find("design"), false);
+    window.startTopic(*window.catalog().find("design"));
     for (int action = 0; action < 100; ++action) {
         run.advance(Time::max(), 20'000);
         run.act(action % 2 == 0 ? "crash web1" : "restart web1");
@@ -106,7 +106,7 @@ void timeDocuments(window::MainWindow& window, AutosaveTimer& timer) {
     }
     timer.addRow("each figure of the gallery");
 
-    window.startTopic(*window.catalog().find("balance"), false);
+    window.startTopic(*window.catalog().find("balance"));
     // A controller without a page, so that the time does not include drawing the lanes again.
     const QTemporaryDir folder;
     session::CompareController comparison(window.catalog());

@@ -42,7 +42,7 @@ Row framesOf(const MovingScene& scene, const Catalog& catalog,
     if (scene.action) {
         window.session().run().act(scene.action);
     } else {
-        playback.setPace(session::Pace::Kind::steady);
+        playback.speed.setPace(session::Pace::Kind::steady);
         playback.play();
     }
     std::vector<double> times;
@@ -64,13 +64,13 @@ Row framesOf(const MovingScene& scene, const Catalog& catalog,
 
 }  // namespace
 
-// The sandbox's own scenario, with its story, from its opening to its result.
+// The sandbox's own scenario, from its first cue to its last.
 Row framesOfLostCache(const Catalog& catalog, const figures::FigureCatalog& figures) {
     window::MainWindow window(catalog, figures);
     window.resize(1366, 768);
     window.show();
     (void)QTest::qWaitForWindowExposed(&window);
-    window.startTopic(*catalog.find("design"), false);
+    window.startTopic(*catalog.find("design"));
     window.session().sandbox().openScenario(
         lesson::findScenario("design", "a-lost-cache-server").index);
     QTest::qWait(500);

@@ -29,6 +29,7 @@
 #include "window/compare/compare_mode.h"
 #include "window/lesson/panel.h"
 #include "window/main_window.h"
+#include "window/panels/cue_controls.h"
 #include "window/presenting/presenting.h"
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_words.h"
@@ -86,7 +87,7 @@ Row coldStart(window::MainWindow& window) {
 
 // The first steps of all draw what no step has drawn before.
 Row firstSteps(window::MainWindow& window, const TopicInterface& raft) {
-    window.startTopic(raft, false);
+    window.startTopic(raft);
     // The run as it begins is on screen, and whoever looks at it has not read it yet.
     QTest::qWait(1500);
     const auto times = timesOf(10, [&](int) {
@@ -109,6 +110,25 @@ Row stepToPainted(window::MainWindow& window) {
     });
     return {
         "Window: step to painted, 19 of 20", mostOf(times), Wanted::below, 16, "ms", restOf(times)};
+}
+
+// From each press of Next, through each main topic's first scenario, until the first frame is
+// painted. A second press skips the motion, so half of the presses also place a callout.
+Row nextToPainted(window::MainWindow& window, const Catalog& catalog) {
+    window.look().setReducedMotion(false);
+    std::vector<double> times;
+    for (const char* topic : {"raft", "paxos", "balance", "breaker", "ring"}) {
+        window.startTopic(*catalog.find(topic));
+        QTest::qWait(500);
+        const auto presses = timesOf(16, [&](int) {
+            window.workspace().cueControls().pressNext();
+            QApplication::processEvents();
+        });
+        times.insert(times.end(), presses.begin(), presses.end());
+    }
+    std::sort(times.begin(), times.end());
+    return {
+        "Window: Next to painted, 19 of 20", mostOf(times), Wanted::below, 16, "ms", restOf(times)};
 }
 
 // Nine servers with two hundred messages in flight: a leader's, copied by hand.
@@ -368,7 +388,7 @@ std::vector<Row> windowRows(const Catalog& catalog, const figures::FigureCatalog
     window::MainWindow window(catalog, figures);
     const Row cold = coldStart(window);
     const Row first = firstSteps(window, *catalog.find("raft"));
-    return {cold, first, stepToPainted(window)};
+    return {cold, first, stepToPainted(window), nextToPainted(window, catalog)};
 }
 
 // Each key press moves the slider and releases it, so this includes finding the first difference.
@@ -376,7 +396,7 @@ std::vector<Row> comparing(const Catalog& catalog, const figures::FigureCatalog&
     window::MainWindow window(catalog, figures);
     window.resize(1366, 768);
     window.show();
-    window.startTopic(*catalog.find("balance"), false);
+    window.startTopic(*catalog.find("balance"));
     window.compareMode().enter();
     loadFor(1000);
     auto* slider = window.findChild<QWidget*>(QStringLiteral("shared.arrivals"));

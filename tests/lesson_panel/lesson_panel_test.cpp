@@ -203,7 +203,7 @@ TEST_F(LessonPanelTest, SteppingNeverSkipsAQuestion) {
     EXPECT_FALSE(session_.run().step());
     EXPECT_FALSE(session_.run().step());
     session_.playback().toggle();
-    session_.run().nextMilestone();
+    session_.playback().next();
     EXPECT_EQ(reminders, 4);
     EXPECT_EQ(session_.timeline().stepCount(), 0U);
     EXPECT_EQ(page().screen(), Screen::question);

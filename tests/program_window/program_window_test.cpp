@@ -16,7 +16,6 @@
 #include "window/lesson/panel.h"
 #include "window/lesson/shelf.h"
 #include "window/opened_window.h"
-#include "window/panels/failure_bar.h"
 #include "window/program/command_line.h"
 #include "window/program/program_dialog.h"
 #include "window/runs/recorded_copy.h"
@@ -176,7 +175,7 @@ TEST_F(ProgramWindow, FindsABugAndConfirmsTheFixWithTheSameSchedule) {
     perform(ProgramAction::search);
     ASSERT_EQ(session().timeline().breaks().size(), 1U);
     EXPECT_EQ(step(), session().timeline().breaks().front().step);
-    EXPECT_TRUE(workspace().failure().isVisible());
+    EXPECT_TRUE(showsViolation());
     const auto* schedule = window->findChild<QListWidget*>(u"programSchedule"_s);
     EXPECT_TRUE(schedule->isVisible());
     const int actions = schedule->count();

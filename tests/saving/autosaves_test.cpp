@@ -32,7 +32,7 @@ protected:
         window->lastRuns().begin({});
         settle();
     }
-    void start(const char* topic) { window->startTopic(*catalog.find(topic), false); }
+    void start(const char* topic) { window->startTopic(*catalog.find(topic)); }
     std::string banner() {
         settle();
         return window->banner().text().toStdString();

@@ -63,7 +63,7 @@ private:
     void resume(const char* topic) {
         window_.author().suspend();
         window_.goHome();
-        window_.startTopic(*catalog_.find(topic), false);
+        window_.startTopic(*catalog_.find(topic));
         EXPECT_TRUE(
             QTest::qWaitFor([&] { return !window_.lastRuns().keeper().opening().isCatchingUp(); }));
     }

@@ -27,7 +27,7 @@ TEST(AccessibleStage, IsAListOfWhatCanBeTouched) {
     EXPECT_EQ(list->child(0)->parent(), list);
     EXPECT_TRUE(list->child(0)->rect().contains(stage.viewport()->mapToGlobal(QPoint(100, 100))));
     EXPECT_EQ(list->child(7), nullptr);
-    EXPECT_EQ(stage.accessibleDescription(), u"Three servers."_s);
+    EXPECT_EQ(list->text(QAccessible::Description), u"Three servers."_s);
 }
 
 TEST(AccessibleStage, AnEntryIsPressedLikeAMark) {

@@ -26,6 +26,7 @@ if(TARGET lockstep_window)
     space_time_test.cpp
     searching_test.cpp
     sections_test.cpp
+    stage_test.cpp
     starting_test.cpp
     stepping_test.cpp
     topics_test.cpp

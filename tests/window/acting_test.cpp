@@ -245,6 +245,7 @@ TEST_F(Acting, AnActionCanBeTyped) {
 }
 
 TEST_F(Acting, ADialTurnedIsAStepThatCanBeUndone) {
+    openInspect();
     window::DialEditor* latency = workspace().settings().editor(u"latency"_s);
     ASSERT_NE(latency, nullptr);
     session().run().step();
@@ -258,6 +259,7 @@ TEST_F(Acting, ADialTurnedIsAStepThatCanBeUndone) {
 }
 
 TEST_F(Acting, FewerServersStartOverAndUndoRestoresTheRun) {
+    openInspect();
     session().run().step();
     QSpinBox* servers = workspace().settings().servers();
     servers->setValue(3);

@@ -4,7 +4,6 @@
 #include "window/next/asker.h"
 #include "window/next/card.h"
 #include "window/opened_window.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/transport_bar.h"
 #include "window/presenting/presenting.h"
 
@@ -40,7 +39,7 @@ protected:
 
 TEST_F(Asking, IsOffUntilItIsAskedFor) {
     EXPECT_FALSE(card().isVisible());
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_EQ(step(), 1u);
     type('q');
     EXPECT_TRUE(card().isVisible());
@@ -51,24 +50,23 @@ TEST_F(Asking, IsOffUntilItIsAskedFor) {
 
 TEST_F(Asking, StopsBeforeAMilestoneAndPlaysOnToItOnceAnswered) {
     type('q');
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     ASSERT_EQ(asker().state(), State::asking);
     EXPECT_EQ(step(), 0u) << "the first election is asked for";
     ASSERT_GE(card().choices().size(), 2u);
     const std::size_t right = asker().question().right();
-    const QString comes = card().choices()[right]->accessibleName();
     click(card().choices()[right]);
     EXPECT_EQ(asker().state(), State::answered);
     EXPECT_EQ(step(), 1u);
     EXPECT_TRUE(isMilestone());
-    EXPECT_TRUE(workspace().narration().what() == comes) << comes.toStdString();
+    EXPECT_FALSE(sentence().isEmpty());
     EXPECT_TRUE(card().words().contains(u"✓ Correct."_s)) << card().words().toStdString();
     EXPECT_TRUE(card().words().contains(u"1 of 1 correct"_s));
 }
 
 TEST_F(Asking, TakesTheNumberOfAChoiceAndSaysWhyNot) {
     type('q');
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     ASSERT_EQ(asker().state(), State::asking);
     const std::size_t wrong = asker().question().right() == 0 ? 1 : 0;
     const QString why = QString::fromStdString(asker().question().choices[wrong].feedback);
@@ -80,19 +78,19 @@ TEST_F(Asking, TakesTheNumberOfAChoiceAndSaysWhyNot) {
 
 TEST_F(Asking, StepsOverAQuestionAfterAReminder) {
     type('q');
-    key(Qt::Key_Right);
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_EQ(asker().state(), State::asking) << "a key that is held down steps over nothing";
     EXPECT_FALSE(asker().isReminded());
     pause();
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_TRUE(asker().isReminded());
     EXPECT_EQ(step(), 0u);
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_EQ(step(), 1u);
     EXPECT_EQ(asker().answeredCount(), 0) << "it was skipped";
-    key(Qt::Key_Left);
-    key(Qt::Key_Right);
+    key(Qt::Key_Left, Qt::ShiftModifier);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_EQ(step(), 1u) << "what was seen is not asked again";
 }
 
@@ -101,7 +99,7 @@ TEST_F(Asking, PlayingStopsThereToo) {
     for (int questions = 0; questions < 2; ++questions) {
         session().playback().play();
         for (int i = 0; i < 4000 && asker().state() != State::asking; ++i)
-            session().playback().advance(0.05);
+            session().playback().tick(0.05);
         ASSERT_EQ(asker().state(), State::asking);
         EXPECT_FALSE(session().playback().isPlaying());
         ASSERT_TRUE(asker().answer(0));
@@ -123,11 +121,11 @@ TEST_F(Asking, TheNextMilestoneIsAskedForAndNotShown) {
 
 TEST_F(Asking, WhoActsOrGoesElsewhereIsAskedNoMore) {
     type('q');
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     ASSERT_EQ(asker().state(), State::asking);
     EXPECT_EQ(session().act(u"crash S1"_s), QString());
     EXPECT_EQ(asker().state(), State::idle);
-    window->startTopic(*catalog.find("raft"), false);
+    window->startTopic(*catalog.find("raft"));
     EXPECT_EQ(asker().state(), State::idle);
 }
 

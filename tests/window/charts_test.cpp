@@ -20,6 +20,7 @@ protected:
         OpenedWindow::SetUp();
         window->resize(1920, 1080);
         enter();
+        openInspect();
     }
     void callTwice() {
         workspace().setChartsShown(true);
@@ -93,6 +94,20 @@ TEST_F(ChartsBeside, AScenarioStartsWithItsOwnChartAndTheUserCanChooseAnother) {
     EXPECT_EQ(panel().view()->chart().id, "share");
     ASSERT_EQ(session().sandbox().openScenario(3), "");
     EXPECT_EQ(panel().view()->chart().id, "lost");
+}
+
+TEST_F(ChartsBeside, AnActionInThePastKeepsTheEarlierCurve) {
+    open("breaker");
+    callTwice();
+    const std::vector<figures::ChartLine> before = panel().view()->chart().lines;
+    EXPECT_TRUE(panel().view()->earlier().lines.empty());
+    session().run().goTo(1);
+    ASSERT_EQ(session().act(u"fail"_s), QString());
+    ASSERT_EQ(panel().view()->earlier().lines.size(), before.size());
+    EXPECT_EQ(panel().view()->earlier().lines.front().points, before.front().points);
+    EXPECT_EQ(panel().view()->chart().until, 2000);
+    session().run().goTo(0, 2);
+    EXPECT_TRUE(panel().view()->earlier().lines.empty());
 }
 
 TEST_F(ChartsBeside, AClickGoesToThatTime) {

@@ -18,7 +18,7 @@ class Comparing : public OpenedWindow {
 protected:
     void SetUp() override {
         OpenedWindow::SetUp();
-        window->startTopic(*catalog.find("balance"), false);
+        window->startTopic(*catalog.find("balance"));
         settle();
         type('c');
         settle();

@@ -125,7 +125,7 @@ TEST_F(Editing, F2RenamesInPlace) {
 TEST_F(Editing, SetUpPutsTheRunAsideUntilItIsCanceled) {
     startSetUp("given S1 log=1\ncrash S3\n");
     EXPECT_EQ(stage().width(), window->width());
-    EXPECT_FALSE(workspace().transport().isVisible());
+    EXPECT_FALSE(cueControls().isVisible());
     key(Qt::Key_Right);
     clickMark(u"entry/S1/1"_s);
     press(u"4"_s);
@@ -134,7 +134,7 @@ TEST_F(Editing, SetUpPutsTheRunAsideUntilItIsCanceled) {
     press(u"Cancel"_s);
     EXPECT_EQ(step(), 1U);
     EXPECT_EQ(fact("S1.terms"), "1");
-    EXPECT_TRUE(workspace().transport().isVisible());
+    EXPECT_TRUE(cueControls().isVisible());
 }
 
 TEST_F(Editing, TypingOnACellEditsItAndAClickElsewhereSubmitsIt) {
@@ -151,7 +151,7 @@ TEST_F(Editing, TypingOnACellEditsItAndAClickElsewhereSubmitsIt) {
 }
 
 TEST_F(Editing, ATermTypedAfterPlusIsStillThereAfterARestart) {
-    window->startTopic(*catalog.find("raft"), false);
+    window->startTopic(*catalog.find("raft"));
     settle();
     press(u"Set up"_s);
     clickMark(u"entry/S1/1"_s);

@@ -102,6 +102,7 @@ protected:
     void SetUp() override {
         RealInput::SetUp();
         enter();
+        openInspect();
         activate();
     }
     bool spacePlays() {

@@ -13,7 +13,6 @@
 #include "window/panels/code_panel.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/lesson_bar.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/status_line.h"
 #include "window/panels/timeline_strip.h"
 #include "window/panels/transport_bar.h"
@@ -101,8 +100,7 @@ TEST_F(LessonFace, TheSandboxOpensAndLeadsBackToTheSamePlace) {
     const std::size_t page = lessons().pageNumber();
     click(workspace().lessonBar().sandboxButton());
     EXPECT_EQ(workspace().face(), Face::sandbox);
-    EXPECT_TRUE(workspace().tabs()->isVisible());
-    EXPECT_TRUE(workspace().transport().isVisible());
+    EXPECT_TRUE(cueControls().isVisible());
     EXPECT_TRUE(lessons().isVisible());
     session().run().goToStart();
     session().act(u"crash S1"_s);
@@ -169,15 +167,13 @@ TEST_F(LessonFace, WhatAnswersAnOpenQuestionComesWithTheOutcome) {
         return words.filter(QRegularExpression(u"[0-9] votes?"_s));
     };
     EXPECT_EQ(counts(wordsOnStage()), QStringList());
-    const session::Narration step = session::narrate(session().timeline());
-    EXPECT_NE(workspace().narration().what().toStdString(), step.what);
-    EXPECT_EQ(workspace().narration().why().toStdString(), "");
+    EXPECT_EQ(sentence(), QString());
     page().setGradedShelf(nullptr);
     Q_EMIT page().askCard()->skipped();
     EXPECT_FALSE(session().lesson().isAsking());
     session().run().step();
     EXPECT_NE(counts(wordsOnStage()), QStringList());
-    EXPECT_FALSE(workspace().status().text().contains(u"earlier step"_s));
+    EXPECT_EQ(sentence(), QString()) << "the lesson has no callout";
 }
 
 TEST_F(LessonFace, ALinkToARuleShowsItBelowTheText) {
@@ -340,10 +336,10 @@ TEST_F(LessonFace, OffersPauseWhileStepsThatTakeNoTimePlay) {
     const Step end = step();
     session().run().goToStart();
     session().playback().playTo(end, 2);
-    session().playback().advance(0.016);
-    EXPECT_EQ(step(), 1u);
+    session().playback().tick(0.016);
+    EXPECT_LT(step(), end);
     EXPECT_EQ(workspace().lessonBar().playButton()->text(), u"Pause"_s);
-    session().playback().advance(1);
+    session().playback().tick(2);
     EXPECT_EQ(step(), end);
     EXPECT_FALSE(session().playback().isPlaying());
 }
@@ -368,6 +364,7 @@ TEST_F(LessonFace, ThePictureLeadsAndTheQuestionFollows) {
     turnTo(u"A seven-server cluster"_s);
     EXPECT_TRUE(page().isWatching());
     EXPECT_EQ(page().screen(), LessonScreenKind::scene);
+    EXPECT_TRUE(page().controller().view().text.empty());
     for (int turn = 0; turn < 200 && page().isWatching(); ++turn) {
         session().run().goToTip();
         QTest::qWait(5);
@@ -382,9 +379,10 @@ TEST_F(LessonFace, FeedbackAppearsOnceTheLastPickHasLanded) {
     readToTask(page());
     page().controller().reveal();
     session::Playback& playback = session().playback();
-    for (int frame = 0; frame < 1000 && playback.isPlaying(); ++frame)
+    for (int frame = 0; frame < 1000 && playback.isPlaying(); ++frame) {
+        ASSERT_TRUE(page().isWatching());
         playback.tick(0.1);
-    ASSERT_TRUE(playback.isAnimating());
+    }
     EXPECT_TRUE(QTest::qWaitFor([this] { return !page().isWatching(); }, 60'000));
     EXPECT_EQ(page().screen(), LessonScreenKind::feedback);
     EXPECT_FALSE(playback.isAnimating());
@@ -428,8 +426,6 @@ TEST_F(LessonFace, ALightIsThereOnceItsPromiseIsBroken) {
         EXPECT_EQ(light->isVisible(), light->isBroken());
     }
     EXPECT_GE(broken, 1);
-    EXPECT_TRUE(workspace().narration().what().startsWith(u"Invariant violated"_s))
-        << workspace().narration().what().toStdString();
 }
 
 }  // namespace

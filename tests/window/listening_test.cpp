@@ -10,7 +10,6 @@
 #include "window/panels/action_line.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/lesson_bar.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/transport_bar.h"
 #include "window/widgets/dial_editor.h"
@@ -182,24 +181,25 @@ TEST_F(ALessonByKeyboard, FromTheFirstPageToTheReport) {
     EXPECT_TRUE(said().contains(u" of "_s)) << "the score";
 }
 
-TEST_F(Listening, StepsAreReadAloudAndWhilePlayingOnlyMilestones) {
-    enter();
+TEST_F(Listening, EachSentenceIsReadAloudOnce) {
+    window->startTopic(*catalog.find("raft"));
+    settle();
+    EXPECT_THAT(said().toStdString(), ::testing::HasSubstr(sentence().toStdString()));
+    for (const Qt::KeyboardModifier modifier :
+         {Qt::NoModifier, Qt::NoModifier, Qt::ShiftModifier}) {
+        press(Qt::Key_Right, modifier);
+        EXPECT_EQ(said(), sentence());
+        // New frames of the same cue say nothing.
+        Q_EMIT workspace().stage().stage()->hovered(u"server/S2"_s);
+        workspace().toggleRight();
+        session().playback().pause();
+        EXPECT_EQ(said(), QString());
+    }
+    press(Qt::Key_Left);
     said();
-    press(Qt::Key_Right);
-    EXPECT_TRUE(said().contains(workspace().narration().what()));
-    session().playback().setSpeed(0.02);
-    session().playback().play();
-    // Timeouts and votes go by without a word, up to the leader.
-    const auto advance = [this] { session().playback().advance(0.016); };
-    while (session().timeline().step() < 4)
-        advance();
-    EXPECT_EQ(said(), QString());
-    while (session().timeline().find("raft.leader_elected", 1) == 0)
-        advance();
-    session().playback().pause();
-    const QString milestone = workspace().narration().what();
-    const QString read = said();
-    EXPECT_TRUE(read.contains(milestone)) << read.toStdString() << '|' << milestone.toStdString();
+    press(Qt::Key_Y);
+    ASSERT_FALSE(session().presenter().reason().empty());
+    EXPECT_EQ(said().toStdString(), session().presenter().reason());
 }
 
 TEST_F(Listening, ABrokenPromiseIsReadAloud) {
@@ -211,7 +211,9 @@ TEST_F(Listening, ABrokenPromiseIsReadAloud) {
     session().run().goTo(broken - 1);
     said();
     session().run().goTo(broken);
-    EXPECT_TRUE(QTest::qWaitFor([this] { return said().contains(u"Invariant violated"_s); }));
+    const session::Cue* cue = session().playback().cue();
+    ASSERT_EQ(cue->source, session::Cue::Source::violation);
+    EXPECT_THAT(said().toStdString(), ::testing::HasSubstr(cue->plainSentence()));
 }
 
 TEST_F(Listening, WhatIsSaidInPassingIsReadAloud) {
@@ -287,6 +289,7 @@ TEST_F(Listening, AfterAHintTheKeyboardStandsOnTheHint) {
 
 TEST_F(Listening, OneKeyGoesFromAreaToAreaAndBack) {
     enter();
+    openInspect();
     workspace().stage().stage()->setFocus();
     QWidget* const stage = QApplication::focusWidget();
     QSet<QWidget*> met;

@@ -16,6 +16,8 @@
 #include "window/forms/form_view.h"
 #include "window/main_window.h"
 #include "window/panels/action_bar.h"
+#include "window/panels/cue_controls.h"
+#include "window/panels/header_bar.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
 #include "window/workspace.h"
@@ -57,6 +59,24 @@ protected:
 
     window::Session& session() { return window->session(); }
     window::Workspace& workspace() { return window->workspace(); }
+
+    window::CueControls& cueControls() { return workspace().cueControls(); }
+    void openInspect() {
+        workspace().setRightShown(true);
+        settle();
+    }
+    // What the callout says. Empty if there is none.
+    QString sentence() {
+        const session::Cue* cue = session().presenter().cue();
+        return cue ? QString::fromStdString(cue->plainSentence()) : QString();
+    }
+    bool showsViolation() { return window->header().lights()->summaryButton()->isVisible(); }
+    // Plays until the picture rests on a sentence.
+    void comeToRest() {
+        for (int frame = 0; frame < 500 && sentence().isEmpty(); ++frame)
+            session().playback().tick(0.02);
+        settle();
+    }
 
     void key(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
         QTest::keyClick(window.get(), key, modifiers);
@@ -107,6 +127,8 @@ protected:
         return barMenu(QStringLiteral("View"), QStringLiteral("Diagram panels"));
     }
     QMenu* flawsMenu() { return menuOf(workspace().actionBar().flawsButton()); }
+    QMenu* settingsMenu() { return menuOf(workspace().actionBar().settingsButton()); }
+    QMenu* moreActions() { return entry(settingsMenu(), QStringLiteral("More actions"))->menu(); }
     // The open menu, popup or in-place field, or null.
     QWidget* form() { return window->forms().widget(); }
     QMenu* menuFor(const QString& mark, const QStringList& selected = {}) {

@@ -85,25 +85,26 @@ protected:
 
 TEST_F(ReleasedData, Version020KeepsItsSpeedAndAnswers) {
     startWithHomeOf("0.2.0");
-    EXPECT_DOUBLE_EQ(session().playback().speed(), 0.02);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), 0.02);
     expectEveryAnswerRestored();
     EXPECT_EQ(weakSkillsIn(u"ring"_s), 1);
 }
 
 TEST_F(ReleasedData, TheSingleSpeedOf020AppliesUntilATopicHasItsOwn) {
     startWithHomeOf("0.2.0", "[play]\nspeed=0.2\n\n[speed]\nring=2\n");
-    EXPECT_DOUBLE_EQ(session().playback().speed(), 0.2);
-    window->startTopic(*catalog.find("ring"), false);
-    EXPECT_DOUBLE_EQ(session().playback().speed(), 2);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), 0.2);
+    window->startTopic(*catalog.find("ring"));
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), 2);
 }
 
-TEST_F(ReleasedData, TheSidePanelIsShownIfEitherOldColumnWas) {
-    startWithHomeOf("0.2.0", "[window]\nleft=true\nright=false\ntab=0\n");
-    EXPECT_TRUE(workspace().isRightShown());
-    EXPECT_EQ(workspace().sidePanel().chosenTab(), window::Workspace::Tab::rules);
+TEST_F(ReleasedData, InspectIsClosedAtFirstAndKeepsTheOldSidePanelsTab) {
+    startWithHomeOf("0.2.0", "[sandbox]\nsidePanel=true\nchartsBeside=true\ntab=3\n");
+    EXPECT_FALSE(workspace().isRightShown());
+    EXPECT_TRUE(workspace().areChartsBesideDiagram());
+    EXPECT_EQ(workspace().sidePanel().chosenTab(), window::Workspace::Tab::log);
 }
 
-TEST_F(ReleasedData, TheSidePanelIsHiddenIfBothOldColumnsWere) {
+TEST_F(ReleasedData, TheTabOfTheOldRightColumnIsKept) {
     startWithHomeOf("0.2.0", "[window]\nleft=false\nright=false\ntab=1\n");
     EXPECT_FALSE(workspace().isRightShown());
     EXPECT_EQ(workspace().sidePanel().chosenTab(), window::Workspace::Tab::state);
@@ -115,7 +116,7 @@ TEST_F(ReleasedData, Version030KeepsItsSettingsAndRuns) {
     EXPECT_DOUBLE_EQ(window->look().textSize(), 1.1);
     EXPECT_TRUE(window->look().reducedMotion());
     EXPECT_EQ(workspace().sidePanel().currentTab(), window::Workspace::Tab::log);
-    EXPECT_DOUBLE_EQ(session().playback().speed(), 0.05);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), 0.05);
     EXPECT_EQ(session().timeline().setup().scenario.seed, 2U);
     EXPECT_EQ(step(), 6U);
 
@@ -184,7 +185,7 @@ TEST_F(ReleasedData, Version050KeepsItsSettingsRunsAndDraft) {
     keeper.bringBack(autosaved.front().kept);
     EXPECT_EQ(session().timeline().topic().info().id, "raft");
     EXPECT_EQ(step(), 21U);
-    EXPECT_DOUBLE_EQ(session().playback().speed(), 0.01);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), 0.01);
 
     settle();
     click(buttonIn(window.get(), u"Set up"_s));
@@ -220,7 +221,7 @@ TEST_F(ReleasedData, Version050KeepsItsPackProgressAndFigure) {
 TEST_F(ReleasedData, Version060KeepsItsSettingsAndRuns) {
     openHomeOf("0.6.0");
     EXPECT_FALSE(window->lastRuns().restore()) << "it was left on the start page";
-    EXPECT_EQ(session().playback().pace(), session::Pace::Kind::steady);
+    EXPECT_EQ(session().playback().speed.pace(), session::Pace::Kind::steady);
     EXPECT_EQ(window->settings().shuffleSeed(), u"2503828027"_s);
 
     window::RunKeeper& keeper = window->lastRuns().keeper();
@@ -236,9 +237,9 @@ TEST_F(ReleasedData, Version060ResumesEachTopic) {
     openHomeOf("0.6.0");
     window->lastRuns().restore();
     const auto resume = [this](const char* topic, Step expected, double speed) {
-        window->startTopic(*catalog.find(topic), false);
+        window->startTopic(*catalog.find(topic));
         EXPECT_EQ(step(), expected) << topic;
-        EXPECT_DOUBLE_EQ(session().playback().speed(), speed) << topic;
+        EXPECT_DOUBLE_EQ(session().playback().speed.value(), speed) << topic;
     };
     resume("raft", 74, 0.01);
     EXPECT_EQ(fact("S3.role"), "down");
@@ -289,7 +290,7 @@ TEST_F(ReleasedData, AnOldBookmarkResumesTheRunThatItSaved) {
                 window::readKept(QByteArray::fromStdString(readFile(bookmarkOf(id)))), catalog)
                 .timeline;
         ASSERT_TRUE(released) << id;
-        window->startTopic(*topic, false);
+        window->startTopic(*topic);
         EXPECT_EQ(session().timeline().world().digest(), released->world().digest()) << id;
         if (!session().sandbox().isUnchangedScenario(session().timeline())) ++rewritten;
     }
@@ -338,10 +339,10 @@ TEST_F(ReleasedData, Version070ListsItsFilesIfTheyExist) {
 TEST_F(ReleasedData, Version070ResumesEachTopic) {
     startWithHomeOf("0.7.0");
     const auto resume = [this](const char* topic, const char* scenario, Step saved, double speed) {
-        window->startTopic(*catalog.find(topic), false);
+        window->startTopic(*catalog.find(topic));
         EXPECT_EQ(scenarioId(), scenario);
         EXPECT_EQ(step(), saved) << topic;
-        EXPECT_DOUBLE_EQ(session().playback().speed(), speed) << topic;
+        EXPECT_DOUBLE_EQ(session().playback().speed.value(), speed) << topic;
     };
     resume("raft", "first-election", 7, 0.01);
     EXPECT_EQ(fact("S3.role"), "leader");
@@ -356,7 +357,7 @@ TEST_F(ReleasedData, ABookmarkResumesItsStateAfterItsScenarioIsRewrittenOrDelete
         for (const bool isDeleted : {false, true}) {
             SCOPED_TRACE(std::to_string(isOld) + std::to_string(isDeleted));
             openHomeOf("0.7.0");
-            window->startTopic(*catalog.find("raft"), false);
+            window->startTopic(*catalog.find("raft"));
             if (!isOld) {
                 ASSERT_EQ(session().sandbox().openScenario(0), "");
                 while (step() < 9)
@@ -377,7 +378,7 @@ TEST_F(ReleasedData, ABookmarkResumesItsStateAfterItsScenarioIsRewrittenOrDelete
                 scenario.script.text = "topic raft\nservers 3\nseed 99\n";
             if (isDeleted) rewritten.scenarios.clear();
             session().sandbox().define("raft", rewritten);
-            window->startTopic(*catalog.find("raft"), false);
+            window->startTopic(*catalog.find("raft"));
             EXPECT_EQ(digest(), saved);
         }
     }
@@ -424,7 +425,7 @@ TEST_F(ReleasedData, ABookmarkOfAnUnknownScenarioIsReported) {
     std::ofstream(bookmarkOf("paxos"))
         << "# kept topic paxos\n# kept step 5\n# kept scenario-id gone\n"
            "# kept when 2027-01-01T09:06:08.006Z\n";
-    window->startTopic(*catalog.find("paxos"), false);
+    window->startTopic(*catalog.find("paxos"));
     settle();
     EXPECT_EQ(step(), 0U);
     QStringList shown;

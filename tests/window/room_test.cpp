@@ -118,9 +118,14 @@ TEST_P(InARoom, ARunIsWholeAndCanBeStepped) {
     elect();
     workspace().showPicture();
     expectWhole("picture");
-    EXPECT_TRUE(isInSight(*workspace().transport().stepButton()));
-    EXPECT_TRUE(isInSight(*workspace().transport().playButton()));
+    for (QPushButton* button : {cueControls().nextButton(), cueControls().playButton(),
+                                workspace().actionBar().settingsButton()})
+        EXPECT_TRUE(isInSight(*button));
     EXPECT_GE(workspace().stage().height(), window->height() / 4);
+    openInspect();
+    workspace().showPicture();
+    expectWhole("timeline");
+    EXPECT_TRUE(isInSight(*workspace().transport().stepButton()));
     for (const auto tab : {window::Workspace::Tab::rules, window::Workspace::Tab::code,
                            window::Workspace::Tab::state, window::Workspace::Tab::log}) {
         workspace().showTab(tab);

@@ -10,7 +10,6 @@
 #include "window/panels/preset_row.h"
 #include "window/panels/rules_panel.h"
 #include "window/panels/settings_panel.h"
-#include "window/panels/status_line.h"
 #include "window/runs/last_runs.h"
 #include "window/widgets/dial_editor.h"
 #include "window/widgets/entry_button.h"
@@ -32,6 +31,14 @@ protected:
     }
     window::SidePanel& side() { return workspace().sidePanel(); }
 
+    void SetUp() override {
+        OpenedWindow::SetUp();
+        openInspect();
+    }
+
+    std::vector<session::PanelChoice::Entry> panels() {
+        return session().presenter().panels(workspace().stage().viewport());
+    }
     double diagramShare() {
         const QSizeF diagram = workspace().stage().size();
         return diagram.width() * diagram.height() / window->width() / window->height();
@@ -56,7 +63,7 @@ protected:
     }
 };
 
-TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
+TEST_F(Sandbox, InspectKeepsALargeDiagramAndShowsAFewSettings) {
     for (const auto& topic : catalog.topics()) {
         SCOPED_TRACE(topic->info().id);
         start(topic->info().id);
@@ -64,13 +71,14 @@ TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
         EXPECT_THAT(visibleSettings(), ::testing::AllOf(::testing::Ge(1), ::testing::Le(3)));
         EXPECT_LE(sideControls(), 7);
         const lesson::Sandbox& content = session().sandbox().content();
+        int shown = 0;
         for (const lesson::Sandbox::Button& action : content.actions) {
             if (action.isInMenu) continue;
             const std::string& name = action.line.empty() ? action.verb.name : action.line.text;
             const QPushButton* button = workspace().actionBar().button(name);
             ASSERT_NE(button, nullptr) << action.label;
             EXPECT_EQ(button->isVisible(),
-                      session::isActionShown(name, content, session().timeline()))
+                      session::isActionShown(name, content, session().timeline()) && ++shown <= 3)
                 << action.label;
         }
         EXPECT_EQ(side().rules().isVisible(), !content.rules.empty());
@@ -81,10 +89,6 @@ TEST_F(Sandbox, EveryTopicOpensWithALargeDiagramItsActionsAndAFewSettings) {
             EXPECT_TRUE(rule->isHidden() || rule->fitsWidth())
                 << rule->accessibleName().toStdString();
         side().rules().setShowsAll(false);
-        session().playback().play();
-        for (int frame = 0; frame < 50; ++frame)
-            session().playback().advance(0.1);
-        EXPECT_GT(step(), 0U) << "something happens within five seconds";
     }
 }
 
@@ -126,12 +130,11 @@ TEST_F(Sandbox, AScenarioHasTheSameControlsWhicheverScenarioCameBefore) {
 
 TEST_F(Sandbox, AnotherScenarioOpensOnItsOwnPanels) {
     start("raft");
-    window::StageView& stage = workspace().stage();
     const auto isDefault = [](const auto& panel) { return panel.isShown == panel.isDefault; };
     panelsMenu()->actions().at(1)->trigger();
-    ASSERT_FALSE(std::ranges::all_of(stage.panels(), isDefault));
+    ASSERT_FALSE(std::ranges::all_of(panels(), isDefault));
     ASSERT_EQ(session().sandbox().openScenario(1), "");
-    EXPECT_TRUE(std::ranges::all_of(stage.panels(), isDefault));
+    EXPECT_TRUE(std::ranges::all_of(panels(), isDefault));
 }
 
 TEST_F(Sandbox, TheDiagramKeepsItsShareInLargerWindows) {
@@ -147,7 +150,7 @@ TEST_F(Sandbox, ThePanelsMenuBringsBackAPanelThatDoesNotFit) {
     window->resize(900, 600);
     enter();
     window::StageView& stage = workspace().stage();
-    const auto panels = stage.panels();
+    const auto panels = this->panels();
     const auto missing = std::find_if(panels.begin(), panels.end(),
                                       [](const auto& panel) { return !panel.isShown; });
     ASSERT_NE(missing, panels.end());
@@ -158,31 +161,26 @@ TEST_F(Sandbox, ThePanelsMenuBringsBackAPanelThatDoesNotFit) {
     EXPECT_EQ(stage.stage()->figure()->marks.size(), marks);
 }
 
-TEST_F(Sandbox, AScenarioPlaysUnlessMotionIsReduced) {
-    startSample();
-    EXPECT_FALSE(session().playback().isPlaying());
-    QPushButton& chooser = window->header().chooser();
-    EXPECT_TRUE(chooser.isVisible());
-    EXPECT_TRUE(chooser.text().endsWith(u"One proposer"_s));
+TEST_F(Sandbox, AScenarioOpensAtRestOnItsFirstSentence) {
     window->look().setReducedMotion(false);
+    start("raft");
+    QPushButton& chooser = window->header().chooser();
+    const auto& scenarios = lesson::builtInSandbox("raft").scenarios;
+    EXPECT_TRUE(chooser.text().endsWith(QString::fromStdString(scenarios[0].name)));
     menuOf(&chooser)->actions().at(1)->trigger();
-    EXPECT_EQ(workspace().status().findChild<QLabel*>()->text(), u"A majority is enough."_s);
-    EXPECT_TRUE(session().playback().isPlaying());
-    // Without processing events, because this short scenario would play to its end.
-    window->startTopic(*catalog.find("paxos"));
-    EXPECT_TRUE(chooser.text().endsWith(u"One proposer"_s));
-    EXPECT_TRUE(session().playback().isPlaying());
+    settle();
+    EXPECT_TRUE(chooser.text().endsWith(QString::fromStdString(scenarios[1].name)));
+    EXPECT_FALSE(session().playback().isPlaying());
+    EXPECT_FALSE(sentence().isEmpty());
 }
 
-TEST_F(Sandbox, AScenarioThatHasEndedCanBeReplayed) {
-    startSample();
-    QPushButton* replay = workspace().status().wayButton();
-    EXPECT_FALSE(replay->isVisible());
+TEST_F(Sandbox, AScenarioThatHasEndedCanBeRestarted) {
+    start("raft");
+    const QString first = sentence();
     session().run().goToTip();
-    ASSERT_TRUE(replay->isVisible());
-    replay->click();
-    EXPECT_EQ(step(), 0U);
-    EXPECT_TRUE(session().playback().isPlaying());
+    ASSERT_NE(sentence(), first);
+    entry(menuOf(&window->header().chooser()), u"Restart"_s)->trigger();
+    EXPECT_EQ(sentence(), first);
 }
 
 TEST_F(Sandbox, AScenarioIsAutosavedOnlyOnceItIsChanged) {
@@ -201,13 +199,13 @@ TEST_F(Sandbox, AScenarioIsAutosavedOnlyOnceItIsChanged) {
     EXPECT_EQ(window->lastRuns().keeper().runs().size(), 1U);
 }
 
-TEST_F(Sandbox, MainActionsAreButtonsAndTheRestAreUnderMore) {
+TEST_F(Sandbox, MainActionsAreButtonsAndTheRestAreUnderSettings) {
     startSample();
     window::ActionBar& bar = workspace().actionBar();
     EXPECT_EQ(bar.button("crash")->text(), u"Crash a node"_s);
     EXPECT_TRUE(bar.flawsButton()->isVisible());
     EXPECT_EQ(bar.button("partition"), nullptr);
-    QMenu* more = menuOf(bar.moreButton());
+    QMenu* more = moreActions();
     EXPECT_EQ(entry(more, u"Crash a node"_s), nullptr);
     entry(more, u"Partition the network"_s)->trigger();
     chooseSides(1);

@@ -2,7 +2,6 @@
 // Breaking a rule, finding the failure and mending it.
 #include "window/opened_window.h"
 #include "window/panels/explore_page.h"
-#include "window/panels/failure_bar.h"
 #include "window/panels/header_bar.h"
 #include "window/panels/invariant_editor.h"
 #include "window/widgets/sheet.h"
@@ -55,7 +54,7 @@ TEST_F(Searching, AnInvariantFromTheStateTabHasACounterexample) {
     EXPECT_EQ(session().timeline().currentBreaks().front().summary, "S3.role is leader.");
 }
 
-TEST_F(Searching, BreakARuleFindTheFailureMendItIsThreeClicks) {
+TEST_F(Searching, BreakARuleFindTheViolationAndRestoreTheRule) {
     flawsMenu()->actions().at(static_cast<qsizetype>(flaw("forgets-vote")))->trigger();
     const std::uint64_t own = digest();
     entry(flawsMenu(), u"Find a violation"_s)->trigger();
@@ -69,19 +68,17 @@ TEST_F(Searching, BreakARuleFindTheFailureMendItIsThreeClicks) {
     const std::vector<Break> breaks = session().timeline().breaks();
     ASSERT_FALSE(breaks.empty());
     EXPECT_EQ(step(), breaks.front().step);
-    ASSERT_TRUE(workspace().failure().isVisible());
-    const char* promise =
-        session().topic().invariants[static_cast<std::size_t>(breaks.front().invariant)].title;
-    EXPECT_TRUE(workspace().failure().text().contains(QString::fromUtf8(promise)));
+    ASSERT_TRUE(showsViolation());
+    EXPECT_EQ(session().presenter().cue()->source, session::Cue::Source::violation);
 
     const Step brokenAt = step();
-    click(workspace().failure().restoreButton());
+    entry(menuOf(window->header().lights()->summaryButton()), u"Restore the rule"_s)->trigger();
     QCoreApplication::processEvents();
     EXPECT_TRUE(session().timeline().breaks().empty());
     EXPECT_EQ(session().timeline().world().flaws().bits(), 0u);
     EXPECT_GT(step(), 0u);
     EXPECT_LE(step(), brokenAt);
-    EXPECT_FALSE(workspace().failure().isVisible());
+    EXPECT_FALSE(showsViolation());
 }
 
 TEST_F(Searching, WithEveryRuleInForceItSaysHowMuchItSaw) {
@@ -133,7 +130,7 @@ TEST_F(Searching, OnePromiseCanBeLookedFor) {
     click(page()->startButton());
     ASSERT_TRUE(waitForEnd());
     QCoreApplication::processEvents();
-    ASSERT_TRUE(workspace().failure().isVisible());
+    ASSERT_TRUE(showsViolation());
     EXPECT_NE(session().timeline().brokenSoFar() & 1U, 0u);
 }
 

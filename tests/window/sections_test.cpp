@@ -66,10 +66,12 @@ TEST_F(StartSections, AllFiveChoicesOpenAPageThatEscapeLeaves) {
 }
 
 TEST_F(StartSections, TheTourLeadsToItsLessonByKeyboard) {
-    ASSERT_EQ(QApplication::focusWidget(), window->startPage().tour().proceedButton());
-    for (const Qt::Key next : {Qt::Key_Return, Qt::Key_Return, Qt::Key_Return, Qt::Key_Return,
-                               Qt::Key_Tab, Qt::Key_Return}) {
-        QTest::keyClick(QApplication::focusWidget(), next);
+    window::CueControls& controls = window->startPage().tour().controls();
+    ASSERT_EQ(QApplication::focusWidget(), controls.nextButton());
+    settle();
+    for (int cue = 1, count = controls.progress()->maximum(); cue <= count; ++cue) {
+        EXPECT_EQ(controls.progress()->value(), cue);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         settle();
     }
     EXPECT_TRUE(window->isInWorkspace());

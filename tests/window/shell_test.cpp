@@ -5,9 +5,7 @@
 
 #include "script/action_text.h"
 #include "window/opened_window.h"
-#include "window/panels/failure_bar.h"
 #include "window/panels/header_bar.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/status_line.h"
 #include "window/panels/transport_bar.h"
 #include "window/widgets/banner.h"
@@ -84,11 +82,7 @@ TEST_F(Shell, OneClickSendsTheNextCommandToTheLeader) {
         EXPECT_EQ(pressAction("request"), nullptr);
         EXPECT_EQ(lastAction(), "request " + name + command);
     }
-    entry(menuOf(workspace().actionBar().moreButton()), u"Send a command…"_s)
-        ->menu()
-        ->actions()
-        .front()
-        ->trigger();
+    entry(moreActions(), u"Send a command…"_s)->menu()->actions().front()->trigger();
     EXPECT_NE(form(), nullptr);
 }
 
@@ -125,91 +119,63 @@ TEST_F(Shell, QuickActionsTakeTurnsWithoutAForm) {
     }
 }
 
-TEST_F(Shell, NextMilestoneFastForwardsToWhereItWouldJump) {
+TEST_F(Shell, NextMovesWithoutWordsAndRestsWhereItWouldJump) {
     enter();
     std::vector<Step> stops;
-    while (fact("leaders") == "none" && session().run().nextMilestone())
+    for (int press = 0; press < 3; ++press) {
+        key(Qt::Key_Right);
         stops.push_back(step());
+    }
     enter();
-    session::Playback& playback = session().playback();
-    bool hasPlayed = false;
-    for (const Step stop : stops) {
-        playback.skipToMilestone(true);
-        hasPlayed |= playback.isPlaying();
-        for (int frame = 0; frame < 40; ++frame)
-            playback.tick(0.02);
-        EXPECT_EQ(step(), stop);
-        EXPECT_FALSE(playback.isPlaying());
-    }
-    EXPECT_TRUE(hasPlayed);
-}
-
-TEST_F(Shell, WithReducedMotionTheCaptionTellsAPickAtOnceAsThePictureDoes) {
-    window->look().setReducedMotion(true);
-    window->startTopic(*catalog.find("balance"), false);
-    type(']');
-    EXPECT_TRUE(workspace().narration().what().startsWith(u"Request 1 goes"_s));
-}
-
-TEST_F(Shell, WithoutMilestonesTheButtonGoesFromPickToPick) {
     window->look().setReducedMotion(false);
-    // A sandbox file from before there were situations.
-    lesson::Sandbox plain = lesson::builtInSandbox("balance");
-    plain.situations.clear();
-    plain.scenarios.front().moments.clear();
-    plain.scenarios.front().result.clear();
-    session().sandbox().define("balance", std::move(plain));
-    window->startTopic(*catalog.find("balance"), false);
-    for (int request = 1; request <= 8; ++request) {
-        type(']');
-        EXPECT_TRUE(
-            workspace().narration().what().startsWith(u"Request %1 arrives"_s.arg(request)));
-        constexpr double untilAtRest = 10;
-        session().playback().tick(untilAtRest);
-        EXPECT_TRUE(workspace().narration().what().startsWith(u"Request %1 goes"_s.arg(request)))
-            << workspace().narration().what().toStdString();
+    for (const Step stop : stops) {
+        key(Qt::Key_Right);
+        EXPECT_EQ(sentence(), QString());
+        comeToRest();
+        EXPECT_EQ(step(), stop);
+        EXPECT_FALSE(session().playback().isPlaying());
     }
 }
 
-TEST_F(Shell, NextMilestoneStopsAtAViolationAndFinishesTheBallot) {
+TEST_F(Shell, NextStopsAtAViolation) {
     enter("paxos");
     for (const QString& line :
          {u"propose P1 x"_s, u"flaw ignores-promises on"_s, u"propose P1 y"_s}) {
-        while (session().run().nextMilestone()) {
-        }
-        EXPECT_FALSE(session().run().canStep());
+        while (session().run().canStep())
+            session().run().step();
         ASSERT_EQ(session().act(line), QString());
     }
     const Step start = step();
     for (const char* when : {"at first", "once it is recorded"}) {
         session().run().goTo(start);
-        type(']');
+        for (int press = 0; press < 10 && session().timeline().brokenSoFar() == 0; ++press)
+            key(Qt::Key_Right);
         ASSERT_FALSE(session().timeline().breaks().empty()) << when;
         EXPECT_EQ(step(), session().timeline().breaks().front().step) << when;
     }
 }
 
-TEST_F(Shell, TheNarrationTellsWhatASettingChanges) {
-    window->startTopic(*catalog.find("balance"), false);
+TEST_F(Shell, TheCalloutTellsWhatASettingChanges) {
+    window->startTopic(*catalog.find("balance"));
     ASSERT_TRUE(session().run().step());
     ASSERT_EQ(session().act(u"policy least-connections"_s), QString());
-    EXPECT_TRUE(workspace().narration().what().contains(u"switches to Least connections"_s));
+    EXPECT_TRUE(sentence().contains(u"least connections"_s, Qt::CaseInsensitive));
 }
 
 TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {
     const QString rerun = u"Rerun with the change"_s;
-    window->startTopic(*catalog.find("breaker"), false);
+    window->startTopic(*catalog.find("breaker"));
     const std::string errors = fact("dial.errors");
     while (fact("state") != "open")
         ASSERT_TRUE(session().run().step());
-    ASSERT_EQ(buttonIn(&workspace().status(), rerun), nullptr);
+    ASSERT_EQ(entry(settingsMenu(), rerun), nullptr);
     ASSERT_EQ(session().sandbox().act("wait 7 s"), "");
     const std::string wait = fact("dial.wait");
     session().run().step();
-    QPushButton* button = buttonIn(&workspace().status(), rerun);
+    QAction* button = entry(settingsMenu(), rerun);
     ASSERT_NE(button, nullptr);
-    button->click();
-    EXPECT_EQ(step(), 0U);
+    button->trigger();
+    EXPECT_EQ(step(), session().sandbox().openingStep());
     EXPECT_EQ(fact("dial.wait"), wait);
     EXPECT_EQ(fact("dial.errors"), errors) << "the scenario's own changes stay in its script";
     EXPECT_GT(session().timeline().stepCount(), 0U);
@@ -220,7 +186,7 @@ TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {
 }
 
 TEST_F(Shell, ARerunThatWouldLoseAnActionIsNotOffered) {
-    window->startTopic(*catalog.find("design"), false);
+    window->startTopic(*catalog.find("design"));
     ASSERT_TRUE(session().run().step());
     ASSERT_EQ(session().sandbox().act("queue db 4"), "");
     EXPECT_TRUE(session().sandbox().followsLateChange());
@@ -241,12 +207,13 @@ TEST_F(Shell, TheThemeCanChangeWhileAServersMenuIsOpen) {
     EXPECT_EQ(fact("S1.role"), "down");
 }
 
-TEST_F(Shell, BannersMoveAndCoverNeitherControlsNorNarration) {
+TEST_F(Shell, BannersNeitherMoveNorCoverControls) {
+    openInspect();
     for (const QSize size : {QSize(1366, 768), QSize(1024, 768)}) {
         window->resize(size);
         enter();
         const std::vector<const QWidget*> parts{
-            &workspace().narration(), &workspace().transport(), &workspace().sidePanel(),
+            &cueControls(), &workspace().transport(), &workspace().sidePanel(),
             workspace().actionBar().button("crash"), window->header().exportButton()};
         std::vector<QRect> before;
         for (const QWidget* part : parts)
@@ -255,7 +222,7 @@ TEST_F(Shell, BannersMoveAndCoverNeitherControlsNorNarration) {
             ASSERT_EQ(session().act(line), QString());
         window->banner().complain(u"A long message. "_s.repeated(20));
         settle();
-        ASSERT_TRUE(workspace().failure().isVisible());
+        ASSERT_TRUE(showsViolation());
         for (std::size_t i = 0; i < parts.size(); ++i) {
             EXPECT_EQ(placeOf(*parts[i]), before[i]) << i;
             EXPECT_FALSE(placeOf(window->banner()).intersects(before[i])) << i;

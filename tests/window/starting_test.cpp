@@ -45,26 +45,30 @@ protected:
     }
 };
 
-TEST_F(Starting, ItOpensOnThreeDoorsWithSomethingAlive) {
+TEST_F(Starting, ItOpensOnTheDoorsAndTheFirstScenario) {
     window->look().setReducedMotion(false);
     EXPECT_TRUE(window->isOnStartPage());
     EXPECT_TRUE(window->startPage().learnDoor()->isVisible());
     EXPECT_TRUE(window->startPage().presentDoor()->isVisible());
     EXPECT_TRUE(window->startPage().tour().session().hasRun());
-    EXPECT_TRUE(window->startPage().tour().session().playback().isPlaying());
+    EXPECT_NE(window->startPage().tour().session().presenter().cue(), nullptr);
     EXPECT_FALSE(window->header().presentButton()->isVisible());
 }
 
-TEST_F(Starting, ThePictureCanBeStoppedAndStandsStillWhereMotionIsReduced) {
-    window::StartPage& page = window->startPage();
-    ASSERT_TRUE(window->look().reducedMotion());
-    EXPECT_FALSE(page.tour().session().playback().isPlaying());
-    EXPECT_GT(page.tour().session().timeline().step(), 0u) << "it shows more than how it begins";
-    click(page.tour().pauseButton());
-    EXPECT_TRUE(page.tour().session().playback().isPlaying());
-    click(page.tour().pauseButton());
+TEST_F(Starting, TheScenarioMovesByKeyAndWaitsWhileItIsHidden) {
+    window::TourPanel& tour = window->startPage().tour();
     window->look().setReducedMotion(false);
-    EXPECT_FALSE(page.tour().session().playback().isPlaying()) << "what was chosen counts";
+    const Step opening = tour.session().timeline().step();
+    key(Qt::Key_Right);
+    EXPECT_TRUE(tour.session().playback().isPlaying());
+    window->showLessons();
+    EXPECT_FALSE(tour.session().playback().isPlaying());
+    window->goHome();
+    key(Qt::Key_Right);
+    EXPECT_GT(tour.session().timeline().step(), opening);
+    settle();
+    key(Qt::Key_Left);
+    EXPECT_EQ(tour.session().timeline().step(), opening);
 }
 
 TEST_F(Starting, MotionFollowsTheDesktopUntilSomebodyChooses) {
@@ -97,28 +101,14 @@ TEST_F(Starting, TheMainTopicsComeFirst) {
     EXPECT_EQ(window->startPage().tour().session().topic().id, "raft") << "the demo runs by itself";
 }
 
-TEST_F(Starting, TwoClicksToPlayAndTheFirstElectionComesByItself) {
-    window->look().setReducedMotion(false);
+TEST_F(Starting, TwoClicksOpenATopicOnItsFirstSentence) {
     click(window->startPage().playDoor());
     ASSERT_NE(choice(u"Raft"_s), nullptr);
     click(choice(u"Raft"_s));
-    QCoreApplication::processEvents();
-    ASSERT_FALSE(window->isOnStartPage());
-    EXPECT_TRUE(session().playback().isPlaying());
-    EXPECT_FALSE(window->startPage().tour().session().playback().isPlaying());
-    double seconds = 0;
-    const auto isElected = [&] {
-        const Step elected = session().timeline().find("raft.leader_elected", 1);
-        return elected > 0 && elected <= step();
-    };
-    while (!isElected() && seconds < 20) {
-        session().playback().advance(0.016);
-        seconds += 0.016;
-    }
-    EXPECT_LT(seconds, 20);
-    // The first election is easy to follow: it has one candidate.
-    const Step second = session().timeline().find("raft.election_started", 2);
-    EXPECT_TRUE(second == 0 || second > session().timeline().find("raft.leader_elected", 1));
+    settle();
+    ASSERT_TRUE(window->isInWorkspace());
+    EXPECT_TRUE(session().sandbox().followsScenario());
+    EXPECT_FALSE(sentence().isEmpty());
 }
 
 TEST_F(Starting, TheKeyboardAloneWillDo) {
@@ -254,7 +244,7 @@ TEST_F(Starting, ARunThatWasLeftIsOfferedAtOnceAndOneKeyBringsItBack) {
     elect();
     const std::uint64_t place = digest();
     EXPECT_FALSE(window->lastRuns().offer().isVisible());
-    window->startTopic(*catalog.find("paxos"), false);
+    window->startTopic(*catalog.find("paxos"));
     EXPECT_FALSE(window->lastRuns().offer().isVisible()) << "a topic resumes by itself";
     window->startTopic(*catalog.find("raft"));
     enter("ring");
@@ -376,16 +366,16 @@ TEST_F(Starting, SettingsAreKept) {
     const double size = window->look().textSize();
     window->commands().find(u"theme"_s)->trigger();
     const auto kind = window->look().theme().kind;
-    session().playback().setSpeed(0.1);
-    workspace().setRightShown(false);
+    session().playback().speed.set(0.1);
+    workspace().setRightShown(true);
     window->close();
     window.reset();
     open();
     EXPECT_EQ(window->look().textSize(), size);
     EXPECT_EQ(window->look().theme().kind, kind);
-    EXPECT_FALSE(workspace().isRightShown());
+    EXPECT_TRUE(workspace().isRightShown());
     enter();
-    EXPECT_DOUBLE_EQ(session().playback().speed(), 0.1);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), 0.1);
 }
 
 }  // namespace

@@ -5,7 +5,6 @@
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
 #include "window/panels/fact_panels.h"
-#include "window/panels/narration_bar.h"
 #include "window/panels/status_line.h"
 #include "window/panels/timeline_strip.h"
 #include "window/panels/transport_bar.h"
@@ -20,18 +19,17 @@ protected:
     void SetUp() override {
         OpenedWindow::SetUp();
         enter();
+        openInspect();
     }
 };
 
 TEST_F(Stepping, EveryKeyForAStepIsAStep) {
-    key(Qt::Key_Right);
+    key(Qt::Key_Right, Qt::ShiftModifier);
     EXPECT_EQ(step(), 1u);
     type('.');
     EXPECT_EQ(step(), 2u);
-    key(Qt::Key_PageDown);
-    EXPECT_EQ(step(), 3u);
     click(workspace().transport().stepButton());
-    EXPECT_EQ(step(), 4u);
+    EXPECT_EQ(step(), 3u);
 }
 
 TEST_F(Stepping, AfterAClickOnAButtonTheSpaceBarPlays) {
@@ -50,17 +48,15 @@ TEST_F(Stepping, AfterAClickOnAButtonTheSpaceBarPlays) {
 
 TEST_F(Stepping, EveryKeyBackIsExact) {
     std::vector<std::uint64_t> digests{digest()};
-    for (int i = 0; i < 5; ++i) {
+    for (int i = 0; i < 4; ++i) {
         session().run().step();
         digests.push_back(digest());
     }
-    key(Qt::Key_Left);
-    EXPECT_EQ(digest(), digests[4]);
-    type(',');
+    key(Qt::Key_Left, Qt::ShiftModifier);
     EXPECT_EQ(digest(), digests[3]);
-    key(Qt::Key_Z, Qt::ControlModifier);
+    type(',');
     EXPECT_EQ(digest(), digests[2]);
-    key(Qt::Key_PageUp);
+    key(Qt::Key_Z, Qt::ControlModifier);
     EXPECT_EQ(digest(), digests[1]);
     click(workspace().transport().backButton());
     EXPECT_EQ(digest(), digests[0]);
@@ -68,12 +64,12 @@ TEST_F(Stepping, EveryKeyBackIsExact) {
 }
 
 TEST_F(Stepping, MilestonesStartAndEndHaveKeys) {
-    type(']');
+    key(Qt::Key_Right);
     EXPECT_EQ(session().timeline().events().front().kind->weight, Weight::milestone);
     const Step first = step();
-    click(workspace().transport().nextButton());
+    click(cueControls().nextButton());
     EXPECT_GT(step(), first);
-    type('[');
+    key(Qt::Key_Left);
     EXPECT_EQ(step(), first);
     key(Qt::Key_Home);
     EXPECT_EQ(step(), 0u);
@@ -84,19 +80,20 @@ TEST_F(Stepping, MilestonesStartAndEndHaveKeys) {
 TEST_F(Stepping, SpacePlaysAndPausesAndTheSpeedHasKeys) {
     key(Qt::Key_Space);
     EXPECT_TRUE(session().playback().isPlaying());
-    EXPECT_EQ(workspace().transport().playButton()->accessibleName(), u"Pause"_s);
+    settle();
+    EXPECT_EQ(cueControls().playButton()->accessibleName(), u"Pause"_s);
     key(Qt::Key_Space);
     EXPECT_FALSE(session().playback().isPlaying());
-    const double speed = session().playback().speed();
+    const double speed = session().playback().speed.value();
     type('+');
-    EXPECT_GT(session().playback().speed(), speed);
+    EXPECT_GT(session().playback().speed.value(), speed);
     type('-');
-    EXPECT_DOUBLE_EQ(session().playback().speed(), speed);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), speed);
     entry(menuOf(workspace().transport().speedButton()), u"2×"_s)->trigger();
-    EXPECT_DOUBLE_EQ(session().playback().speed(), 2 * speed);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), 2 * speed);
     click(buttonIn(&workspace(), u"Steady"_s));
     menuOf(workspace().transport().speedButton())->actions().front()->trigger();
-    EXPECT_DOUBLE_EQ(session().playback().speed(), session::Playback::slowest);
+    EXPECT_DOUBLE_EQ(session().playback().speed.value(), session::SpeedSetting::slowest);
 }
 
 TEST_F(Stepping, SpaceOnAButtonPressesTheButton) {
@@ -120,9 +117,6 @@ TEST_F(Stepping, TheStripScrubs) {
     QTest::mouseMove(&strip, place(started));
     EXPECT_EQ(step(), started);
     QTest::mouseRelease(&strip, Qt::LeftButton, Qt::NoModifier, place(started));
-    EXPECT_TRUE(workspace().status().text().contains(u"earlier step"_s));
-    click(workspace().status().wayButton());
-    EXPECT_EQ(step(), session().timeline().stepCount());
 }
 
 TEST_F(Stepping, TheHandleMovesBackOnlyWhenThePageTurns) {
@@ -162,9 +156,9 @@ TEST_F(Stepping, ActingInThePastOpensABranchAndBothAreKept) {
     const Step tip = step();
     session().run().goTo(3);
     ASSERT_EQ(session().act(u"crash S1"_s), QString());
-    EXPECT_TRUE(workspace().status().branchButton()->isVisible());
-    EXPECT_TRUE(workspace().status().text().contains(u"branch 2"_s));
-    QMenu* menu = workspace().status().branchButton()->menu();
+    EXPECT_TRUE(workspace().transport().branchButton()->isVisible());
+    EXPECT_EQ(workspace().transport().branchButton()->text(), u"branch 2"_s);
+    QMenu* menu = workspace().transport().branchButton()->menu();
     Q_EMIT menu->aboutToShow();
     ASSERT_EQ(menu->actions().size(), 2);
     menu->actions().front()->trigger();
@@ -181,25 +175,24 @@ TEST_F(Stepping, NothingMovesWhenABranchOpensOrNumbersGrow) {
     session().act(u"crash S1"_s);
     session().run().change([](Timeline& timeline) { timeline.runUntil(Time{40'000'000}); });
     QApplication::processEvents();
-    EXPECT_TRUE(workspace().status().branchButton()->isVisible());
+    EXPECT_TRUE(workspace().transport().branchButton()->isVisible());
     EXPECT_GT(step(), 1000u);
     EXPECT_EQ(workspace().stage().geometry(), stage);
     EXPECT_EQ(workspace().stage().mapTo(window.get(), QPoint()), place);
 }
 
-TEST_F(Stepping, WhereNoMilestoneComesItIsSaid) {
+TEST_F(Stepping, NextSaysSoIfTheSimulationIsIdle) {
     for (const char* name : {"S1", "S2", "S3", "S4", "S5"}) {
         session().act(u"crash "_s + QString::fromLatin1(name));
     }
     type(']');
-    EXPECT_TRUE(workspace().status().text().contains(u"No milestone"_s));
+    EXPECT_TRUE(workspace().status().text().contains(u"idle"_s));
 }
 
-TEST_F(Stepping, NarrationCodeAndFactsFollow) {
+TEST_F(Stepping, TheCalloutCodeAndFactsFollow) {
     workspace().showTab(window::Workspace::Tab::code);
     session().act(u"timeout S3"_s);
-    EXPECT_TRUE(workspace().narration().what().contains(u"S3 starts an election"_s));
-    EXPECT_FALSE(workspace().narration().why().isEmpty());
+    EXPECT_TRUE(sentence().contains(u"S3"_s));
     EXPECT_EQ(workspace().code().ruleNames().front(), u"start-election"_s);
     EXPECT_FALSE(workspace().code().litLines().isEmpty());
     workspace().showTab(window::Workspace::Tab::state);

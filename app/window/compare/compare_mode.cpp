@@ -150,8 +150,8 @@ void CompareMode::addCommands() {
         connect(addPageAction(*page_, {}, ids), &QAction::triggered, this, work);
     };
     take({u"play"_s}, [this] { controller_.togglePlay(); });
-    take({u"step"_s}, [this] { controller_.step(); });
-    take({u"back"_s}, [this] { controller_.back(); });
+    take({u"step"_s, u"next"_s}, [this] { controller_.step(); });
+    take({u"back"_s, u"previous"_s}, [this] { controller_.back(); });
     take({u"start"_s}, [this] { controller_.seek(0); });
     take({u"end"_s}, [this] { controller_.seek(controller_.lanes().length()); });
     take({u"faster"_s}, [this] { controller_.setSpeed(controller_.speed() * 2); });

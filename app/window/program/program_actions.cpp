@@ -325,6 +325,7 @@ void ProgramActions::refreshScheduleList() {
             listed_.commands.push_back(played.command);
     }
     scheduleList_->clear();
+    if (scheduleBox_->isHidden() && !listed_.commands.empty()) workspace_.setRightShown(true);
     scheduleBox_->setVisible(!listed_.commands.empty());
     if (listed_.commands.empty()) return;
     for (const std::string& line : nodes::describeSchedule(listed_)) {
