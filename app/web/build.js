@@ -66,6 +66,14 @@ function listNumberedScenarios() {
     );
 }
 
+/** @param {string} lesson */
+const idOf = (lesson) => /^---\n(?:.+\n)*?id: (.+)/.exec(lesson)?.[1] ?? [];
+
+const listLectures = () =>
+    Object.entries(readCourses())
+        .filter(([name]) => name.startsWith('lectures-'))
+        .flatMap(([, files]) => Object.values(files).flatMap(idOf));
+
 /** The topics that on_demand.cmake leaves out of the student's module, and their lessons. */
 function listOnDemand() {
     const folder = join(webFolder, '../../core/topics');
@@ -75,7 +83,7 @@ function listOnDemand() {
     const lessons = Object.values(readCourses())
         .flatMap((files) => Object.entries(files))
         .filter(([, text]) => topics.some((id) => text.includes(`\ntopic ${id}\n`)))
-        .flatMap(([, text]) => /^---\n(?:.+\n)*?id: (.+)/.exec(text)?.[1] ?? []);
+        .flatMap(([, text]) => idOf(text));
     return { topics, lessons };
 }
 
@@ -147,7 +155,15 @@ const notes = Object.values(courses)
     .map((course) => course.notes)
     .filter(Boolean);
 const { js, css } = await bundleStudent(teachingBundle.borrowed, {
-    ASSETS: { student, teaching, rules, licenses, courses, onDemand: listOnDemand() },
+    ASSETS: {
+        student,
+        teaching,
+        rules,
+        licenses,
+        courses,
+        lectures: listLectures(),
+        onDemand: listOnDemand(),
+    },
     NUMBERED_SCENARIOS: listNumberedScenarios(),
 });
 const loading = await bundle({ entryPoints: ['src/styles/loading.css'] });

@@ -27,9 +27,9 @@ function trimArchive(archive) {
 
 /**
  * The name of the download that has this file, unless it stays in the module.
- * @param {string} path
+ * @type {(path: string, text: string) => string | null}
  */
-function downloadOf(path) {
+function downloadOf(path, text) {
     const course = basename(dirname(path));
     if (/\/(glossary|misconceptions|syllabus)\.md$/.test(path) && !LESSON.test(path))
         return 'reference';
@@ -37,6 +37,8 @@ function downloadOf(path) {
     // Every course has been downloaded by the time that an on-demand topic runs.
     const isOnDemand = existsSync(join(from, 'core/topics', course, 'on_demand.cpp'));
     if (isOnDemand && basename(path) === 'sandbox.yaml') return course;
+    if (LESSON.test(path) && listingOf(text).includes('\nkind: lecture\n'))
+        return `lectures-${course}`;
     return LESSON.test(path) || /^lessons\/\w+\/released\.txt$/.test(path) ? course : null;
 }
 
@@ -51,9 +53,9 @@ const downloads = {};
 const [from = '', to = '', ...paths] = process.argv.slice(2);
 for (const path of paths) {
     let bytes = readFileSync(join(from, path));
-    const download = downloadOf(path);
+    const text = bytes.toString();
+    const download = downloadOf(path, text);
     if (download) {
-        const text = bytes.toString();
         (downloads[download] ??= {})[path] =
             basename(path) === 'released.txt' ? trimArchive(text) : text;
         bytes = LESSON.test(path) ? Buffer.from(listingOf(text)) : bytes.subarray(0, 1);

@@ -158,7 +158,7 @@ test.describe('after an overlay', () => {
         await visit(page, linkTo('topic raft\nstep 3\n'));
         await enlarge(page);
         const before = page.url();
-        await page.keyboard.press('ArrowRight');
+        await page.keyboard.press('Shift+ArrowRight');
         await expect(page).not.toHaveURL(before);
         await page.goBack();
         await expect(enlarged(page)).toBeHidden();

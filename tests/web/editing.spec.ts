@@ -41,7 +41,7 @@ test('a line partitions the network, unless Escape cancels it', async ({ page })
     await expect(position(page)).toContainText('Step 0');
     await startDrag(page, ...line);
     await page.mouse.up();
-    await expect(page.getByRole('log')).toContainText(/partition/i);
+    await expect(page.getByRole('log')).toContainText(/partition|cut|split/i);
     await button(page, 'Undo').click();
     await expect(position(page)).toContainText('Step 0');
 });
@@ -78,7 +78,7 @@ test('the keyboard renames a server, opens its menu and leaves the diagram', asy
     await expect(server(page, 'S1')).not.toContainText('down');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Tab');
-    await expect(page.getByRole('log')).toBeFocused();
+    await expect(page.getByRole('tab', { selected: true })).toBeFocused();
 });
 
 test('a log is edited in place, and the draft survives a reload', async ({ page }) => {
@@ -244,7 +244,7 @@ test.describe('on a phone', () => {
         await (
             await touch(page, ...(await lineBelowS1(page)))
         )();
-        await expect(page.getByRole('log')).toContainText(/partition/i);
+        await expect(page.getByRole('log')).toContainText(/partition|cut|split/i);
         const lift = await touch(page, await pointOf(server(page, 'S2')));
         await expect(button(page, 'Crash')).toBeVisible();
         await lift();
@@ -254,7 +254,7 @@ test.describe('on a phone', () => {
 
     test('a number is set by taps alone', async ({ page }) => {
         await page.goto(cluster());
-        await button(page, 'Set up').tap();
+        await chooseFrom(page, 'Try', 'Set up');
         await item(page, 'entry/S2/1').tap();
         await item(page, 'entry/S2/1').tap();
         await button(page, '2').tap();

@@ -51,6 +51,7 @@ test('the engine rejects a malformed request, and keeps working', async ({ page 
         {},
         { call: 'unknown' },
         { call: 'seek' },
+        { call: 'perform', id: 'quit' },
         { call: 'seek', step: 'two' },
         { call: 'tab', name: 'unknown' },
         { call: 'handInScopes', target: {} },

@@ -206,7 +206,7 @@ test('zip files from Windows and macOS open', async ({ page }) => {
 });
 
 test('a bad file gets the desktop’s message, and the run stays open', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await press(page, 'Step');
     const misspelled = lessonText('Typo', '```aks\n```');
     const cases = {

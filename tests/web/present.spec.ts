@@ -158,11 +158,10 @@ test.describe('without animation', () => {
                 .getByRole('button', { name: /^Crash/ })
                 .first()
                 .click();
-            await expect(slideText(page)).toContainText('S2 crashes');
+            await expect(slideText(page)).toContainText(/crash.* S2|S2 crash/);
             await useTool(window, 'What if');
             await button(window, 'Break a rule').click();
             await window.getByRole('checkbox').first().click();
-            await window.keyboard.press('Escape');
             await expect(button(window, '1 rule broken')).toBeVisible();
             await button(window, 'Return to the slide').click();
             await expect(slideText(page)).toHaveText(written);
@@ -181,7 +180,7 @@ test.describe('without animation', () => {
         const top = server(presenter, 'S1').first();
         await startDrag(presenter, await pointOf(top, -1, 0.95), await pointOf(top, 2, 0.95));
         await presenter.mouse.up();
-        await expect(slideText(page)).toContainText(/partitioned|splits/);
+        await expect(slideText(page)).toContainText(/partition|cut|split/);
         for (const key of ['PageUp', 'PageDown']) await page.keyboard.press(key);
         await expect(slideText(page)).toContainText('After');
     });
@@ -253,14 +252,18 @@ test.describe('without animation', () => {
         }
     });
 
-    test('a live run has a headline, milestone keys and one-click actions', async ({ page }) => {
+    test('a live run has a callout without links, cue keys and one-click actions', async ({
+        page,
+    }) => {
         await open(page, linkTo('topic raft\nservers 3\nrun 1 s\n').replace('#/', '#/present/'));
-        const headline = page.locator('[data-i="slide-headline"]');
+        const callout = page.locator('[data-i="cue"]');
         await page.keyboard.press('End');
         await useTool(page, 'Send a command');
-        await expect(headline).toContainText('appends');
+        await expect(callout).toContainText('x=');
+        const answer = (await callout.textContent()) ?? '';
+        await expect(page.locator('[data-i="cue/why"]')).toHaveCount(0);
         await page.keyboard.press('ArrowRight');
-        await expect(headline).toContainText('committed');
+        await expect(callout).not.toHaveText(answer);
         await page.keyboard.press('c');
         await expect(page.getByRole('dialog')).toContainText('Crash a server');
     });

@@ -84,7 +84,7 @@ test('a missed question leads to practice at once', async ({ page }) => {
     await answerOn(page, 1);
     await page.goto('#/');
     await expect(page.getByText('1 skill needs work')).toBeVisible();
-    await expect(page.locator('.tour')).toHaveCount(0);
+    await expect(page.locator('.first-scenario')).toHaveCount(0);
     await page.getByRole('link', { name: 'Practice', exact: true }).click();
     const student = new Student(page, 'mouse');
     await student.continueToTask();

@@ -59,7 +59,7 @@ function writeLesson(title: string): string {
 
 async function playOwnLesson(page: Page) {
     await expect(page.getByRole('link', { name: 'Start here' })).toBeVisible();
-    await expect(page.locator('.tour, .main-topics')).toHaveCount(0);
+    await expect(page.locator('.first-scenario, .main-topics')).toHaveCount(0);
     await page.getByRole('link', { name: 'Start here' }).click();
     await expect(page.locator('.reading')).toContainText(`falls. ${MARKUP}`);
     await expect(page.locator('.reading math mfrac > *')).toHaveText(['n', '<b>']);

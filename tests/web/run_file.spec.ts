@@ -33,7 +33,7 @@ test('a saved run opens at its violation, and refuses what it did not record', a
     await choose(page, file);
     await expect(page).toHaveTitle(/^counter\.lockstep/);
     await expect(position(page)).toContainText(`Step ${lastStep} `);
-    await expect(narration(page)).toContainText('Invariant violated');
+    await expect(narration(page)).toContainText('duplicate id');
     await expect(page.locator('.invariant .bad')).toContainText(
         /^n\d generated the duplicate id 1/,
         { useInnerText: true },
@@ -42,11 +42,11 @@ test('a saved run opens at its violation, and refuses what it did not record', a
     await expect(page.locator('.notice p')).toHaveCount(0);
     await expectAccessible(page);
 
-    await button(page, 'Back').click();
+    await button(page, 'Step back').click();
     await expect(position(page)).toContainText(`Step ${lastStep - 1} `);
-    await expect(narration(page)).not.toContainText('Invariant violated');
+    await expect(narration(page)).not.toContainText('duplicate id');
     await button(page, 'Step').click();
-    await expect(narration(page)).toContainText('Invariant violated');
+    await expect(narration(page)).toContainText('duplicate id');
 
     await button(page, 'Break a rule').click();
     await expect(page.getByRole('checkbox').first()).toBeVisible();
@@ -54,9 +54,9 @@ test('a saved run opens at its violation, and refuses what it did not record', a
     await page.keyboard.press('Escape');
 
     const node = page.locator('[data-i="server/n0"]');
-    await node.click();
+    await node.click({ button: 'right' });
     await button(page, 'Crash').click();
-    await node.click();
+    await node.click({ button: 'right' });
     await page.getByText('Unavailable actions').click();
     const restart = page.getByRole('dialog').getByRole('button', { name: /^Restart/ });
     await expect(restart).toBeDisabled();
@@ -119,7 +119,7 @@ test('a file that is dropped on the page opens, even in UTF-16', async ({ page }
 });
 
 test('a bad file gets a message, and the current run stays open', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await button(page, 'Step').click();
     await chooseFrom(page, 'Menu', 'File');
     const cases: [string | Buffer, RegExp][] = [

@@ -2,15 +2,16 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { chooseFrom, runCommand } from './support/commands';
-import { diagram, linkTo, position, server } from './support/diagram';
+import { diagram, item, linkTo, narration, position, server } from './support/diagram';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 import { root } from './support/programs';
 
 const tab = (page: Page, name: string) => page.getByRole('tab', { name });
 // The button that adds a node is not part of the state: it stays wherever it last found space.
+// Nor is the callout, since a scenario's note can be about a time between two steps.
 const stateMarkup = (page: Page) =>
     diagram(page)
-        .locator('> :not([data-i="add-node"])')
+        .locator('> :not([data-i="add-node"], [data-i^="cue"])')
         .evaluateAll((marks) => marks.map((mark) => mark.outerHTML).join('\n'));
 
 test.use(reducedMotion);
@@ -39,9 +40,9 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
         ).toBeVisible();
         await expect(diagram(page).locator('[data-i]').first()).toBeAttached();
         const start = await stateMarkup(page);
-        await page.keyboard.press('ArrowRight');
+        await page.keyboard.press('Shift+ArrowRight');
         await expect(position(page)).toContainText(`Step ${opening + 1} `);
-        await button(page, 'Back').click();
+        await button(page, 'Step back').click();
         await expect.poll(() => stateMarkup(page), link).toBe(start);
         await page.getByLabel('Timeline').press('End');
         for (const name of await page.getByRole('tab').allInnerTexts()) {
@@ -52,7 +53,7 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
 });
 
 test('a rule shows its C++ code from the first line to the last', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await button(page, 'Show the C++').click();
     await expect(page.locator('dialog pre')).toBeVisible();
     await page.keyboard.press('Escape');
@@ -93,12 +94,12 @@ test.describe('on a phone that is on its side', () => {
 
 test('Why? replays the causes of an election, and the pace can be switched', async ({ page }) => {
     await page.goto(linkTo('topic raft\nservers 3\ntimeout S1\nrun until S1.role = leader\n'));
-    const narration = page.getByRole('log', { name: 'Narration' });
-    await expect(narration).toContainText('S1 becomes the leader');
-    await expect(page.locator('[data-i="votes/S1/outline"]')).toBeAttached();
-    await button(page, 'Why?').click();
-    await expect(narration).toContainText('S1 starts an election');
-    await expect(narration).toContainText('S1 becomes the leader', { timeout: 20_000 });
+    await expect(narration(page)).toContainText(/S1 .*leader/);
+    const sentence = await narration(page).innerText();
+    await item(page, 'cue/why').click();
+    await item(page, 'cue/causes').click();
+    await expect(narration(page)).toContainText(/S1.*starts an election/);
+    await expect(narration(page)).toContainText(sentence, { timeout: 60_000 });
     await page.getByRole('button', { name: 'Steady' }).click();
     await expect(page.getByRole('button', { name: 'Steady', pressed: true })).toBeVisible();
 });
@@ -114,7 +115,7 @@ test('the sandbox is accessible', async ({ page }) => {
 });
 
 test('a run survives a reload, and its link opens at the same step', async ({ page, context }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await server(page, 'S2').click();
     await button(page, 'Step').click();
     await expect(position(page)).toContainText('Step 2');
@@ -129,7 +130,7 @@ test('a run survives a reload, and its link opens at the same step', async ({ pa
 });
 
 test('a reload keeps what was done during playback', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await button(page, 'Play').click();
     await runCommand(page, 'Choose a node');
     await page.getByRole('dialog').getByRole('button', { name: /^S2\b/ }).first().click();
@@ -141,7 +142,7 @@ test('a reload keeps what was done during playback', async ({ page }) => {
 });
 
 test('a playing run continues after an action and after a canceled menu', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await button(page, 'Play').click();
     for (const entry of ['Close', 'Crash']) {
         await runCommand(page, 'Choose a node');
@@ -166,7 +167,7 @@ test('a message can be dropped with the keyboard alone', async ({ page }) => {
 });
 
 test('a setting takes a valid value, and explains an invalid one', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await tab(page, 'All settings').click();
     await page.getByText('Advanced').click();
     const loss = page.getByRole('textbox', { name: /loss/i });
@@ -239,14 +240,15 @@ test('returning to a topic resumes its run', async ({ page }) => {
 });
 
 test('the search can be canceled, and finds the failure that a flaw causes', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await button(page, 'Break a rule').click();
     await button(page, 'Search for a violation').click();
     await expect(page.getByText(/States: /)).toBeVisible();
     await button(page, 'Cancel').click();
     await expect(page.getByText('Search canceled.')).toBeVisible();
     await expect.poll(() => page.workers().length).toBe(0);
-    await page.getByRole('checkbox', { name: /vote.*restart|restart.*vote/i }).check();
+    await page.getByRole('checkbox', { name: /vote.*restart|restart.*vote/i }).click();
+    await button(page, '1 rule broken').click();
     await button(page, 'Search for a violation').click();
     await button(page, / is violated$/).click({ timeout: 120_000 });
     await button(page, 'Restore the rule').click();
@@ -305,11 +307,11 @@ test('a bad link gets a message, and the site keeps working', async ({ page }) =
 test.describe('on a phone', () => {
     test.use(phone);
     test('a server’s menu partitions the network', async ({ page }) => {
-        await page.goto('#/sandbox/raft');
+        await page.goto('#/sandbox/raft/first-election');
         await server(page, 'S1').click({ button: 'right' });
         await expectAccessible(page);
         await button(page, 'Isolate S1').tap();
-        await expect(page.getByRole('log')).toContainText(/partition/i);
+        await expect(page.getByRole('log')).toContainText(/partition|cut|split/i);
         await expectAccessible(page);
     });
 });
@@ -328,7 +330,6 @@ test('Space plays after a button, a menu or a setting', async ({ page }) => {
     await playAndPause();
     await button(page, 'Break a rule').click();
     await page.getByRole('checkbox').first().click();
-    await page.keyboard.press('Escape');
     await playAndPause();
     await tab(page, 'All settings').click();
     await page.locator('.setting input:not([type])').first().press('Enter');

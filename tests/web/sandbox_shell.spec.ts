@@ -2,33 +2,16 @@
 // The controls around the sandbox's diagram.
 import type { Page } from '@playwright/test';
 import { chooseFrom, runCommand } from './support/commands';
-import { linkTo, pointOf, position, server, startDrag } from './support/diagram';
+import { item, linkTo, pointOf, position, server, startDrag } from './support/diagram';
 import { button, expect, expectAccessible, reducedMotion, test } from './support/fixtures';
 
 const elected = linkTo('topic raft\nservers 5\ntimeout S3\nrun until S3.role = leader\n');
-const controls = (page: Page) =>
-    page
-        .locator(
-            ':is(a, button, select, input):not(:is(.segments, .count, [role=tablist]) *), .segments, .count, [role=tablist]',
-        )
-        .filter({ visible: true });
 const places = (page: Page) =>
     page
-        .locator('.canvas, .actions button, .play-buttons button, .export-button')
+        .locator('.stage-row button, .step-buttons button, .export-button')
         .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
 
 test.use(reducedMotion);
-
-test('the five main sandboxes open with few controls', async ({ page }) => {
-    for (const topic of ['raft', 'paxos', 'balance', 'breaker', 'ring']) {
-        await page.goto('#/sandbox');
-        await page.locator(`.cards a[href^="#/sandbox/${topic}"]`).click();
-        await expect(page.locator('.tick').first()).toBeVisible();
-        expect(await controls(page).count(), topic).toBeLessThanOrEqual(24);
-        await expect(page.locator('.rules section')).toHaveCount(1);
-        await expect(page.locator('.status')).toHaveCount(0);
-    }
-});
 
 test('a command takes one click, and the leader is the first server to crash', async ({ page }) => {
     await page.goto(elected);
@@ -43,12 +26,12 @@ test('a command takes one click, and the leader is the first server to crash', a
 });
 
 test('the timeline keeps its scale, and leads to its milestones', async ({ page }) => {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     const label = page.locator('.milestone', { hasText: 'elected' }).first();
     await expect(label).toBeVisible();
     const ticks = await page.locator('.tick').allInnerTexts();
     await expect(page.locator('.diamond.reached')).toHaveCount(0);
-    await button(page, 'Next milestone').click();
+    await button(page, 'Next').click();
     await expect(page.locator('.diamond.reached')).toHaveCount(1);
     await label.click();
     await expect(page.getByRole('log')).toContainText('leader');
@@ -65,8 +48,8 @@ test('the chooser opens scenarios and topics', async ({ page }) => {
     await expectAccessible(page);
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/raft\/leader-crashes$/);
-    await expect(page.getByTitle('Choose a topic or scenario')).toContainText('Leader crashes');
+    await expect(page).toHaveURL(/raft\/first-election$/);
+    await expect(page.getByTitle('Choose a topic or scenario')).toContainText('First election');
     await page.getByTitle('Choose a topic or scenario').click();
     await button(page, /^Paxos/).click();
     await expect(page).toHaveTitle(/^Paxos/);
@@ -138,16 +121,13 @@ for (const [width, height] of [
         await page.setViewportSize({ width, height });
         await page.goto(linkTo('topic raft\nservers 3\n'));
         await expect(server(page, 'S1')).toBeVisible();
-        // The diagram follows these controls, and gives up the banner's row.
-        const controlPlaces = async () => (await places(page)).filter((_, i) => i !== canvas);
-        const canvas = await page.locator('.actions button, .export-button').count();
-        const before = await controlPlaces();
-        await button(page, 'Send a command').click();
+        const before = await places(page);
+        await runCommand(page, 'Send a command');
         const banner = page.locator('.notice p');
         await expect(banner).toContainText('no leader');
-        expect(await controlPlaces()).toEqual(before);
+        expect(await places(page)).toEqual(before);
         expect((await pointOf(banner, 0, 1)).y).toBeLessThan(
-            (await pointOf(page.getByRole('log'), 0, 0)).y,
+            (await pointOf(item(page, 'cue'), 0, 0)).y,
         );
         await expectAccessible(page);
     });

@@ -105,11 +105,14 @@ test.describe('without motion', () => {
         expect(await stepOf(page)).toBe(25_001);
     });
 
-    test('a changed scenario keeps its name and its chart', async ({ page, context }) => {
+    test('a changed scenario is still that scenario, and keeps its chart', async ({
+        page,
+        context,
+    }) => {
         const expectScenario = async (tab: Page) => {
-            await expect(tab.getByTitle('Choose a topic or scenario')).toContainText(
-                'A backup server',
-            );
+            await tab.getByTitle('Choose a topic or scenario').click();
+            await expect(button(tab, /^A backup server/)).toHaveAttribute('aria-current', 'true');
+            await button(tab, 'Close').click();
             await tab.getByRole('tab', { name: 'Charts' }).click();
             return tab.locator('.chart figcaption').first().innerText();
         };
@@ -176,7 +179,7 @@ test.describe('without motion', () => {
         for (const name of ['S1', 'S2']) await act(page, `server/${name}`, 'Crash');
         await page.reload();
         expect(await scriptOf(page)).toContain('crash S2');
-        await expect(page.getByTitle('Choose a topic or scenario')).toContainText('Split vote');
+        await expect(page.getByTitle('Choose a topic or scenario')).toContainText('Your run');
 
         const other = await context.newPage();
         await other.goto(page.url());

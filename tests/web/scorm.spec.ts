@@ -122,7 +122,7 @@ test('students who share a browser do not share progress', async ({ page }) => {
         page.evaluate(() => void open('index.html')),
     ]);
     await expect(popup.getByRole('link', { name: 'Start here' })).toBeVisible();
-    await expect(popup.locator('.tour, .main-topics')).toHaveCount(0);
+    await expect(popup.locator('.first-scenario, .main-topics')).toHaveCount(0);
     await expect(popup.getByText('0% (0 of 3 points)')).toBeVisible();
     await expectAccessible(popup);
     expect((await stateOf(page)).committed['cmi.core.score.raw']).toBeUndefined();

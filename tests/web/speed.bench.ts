@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { item, linkTo, pointOf, position } from './support/diagram';
-import { button, expect, test } from './support/fixtures';
+import { button, expect, inspectClosed, test } from './support/fixtures';
 import { courses, lessonsOf, mainCourses, questionsOf, usesOnDemandTopic } from './support/lessons';
 import { writePack } from './support/pack';
 import { lockstep, root } from './support/programs';
@@ -23,7 +23,7 @@ function report(name: string, value: number, unit: string) {
 }
 
 async function openRaft(page: Page) {
-    await page.goto('#/sandbox/raft');
+    await page.goto('#/sandbox/raft/first-election');
     await expect(page.locator('[data-i^="server/"]:not([data-o])')).toHaveCount(5);
 }
 
@@ -78,30 +78,43 @@ for (const lesson of ['cs451/week-1-quorums', 'raft/election'])
         site.close();
     });
 
+/** Runs in the page. The 95th percentile of the time from a click to its painted frame. */
+async function timeResponses({ command, count }: { command: string; count: number }) {
+    const times: number[] = [];
+    for (let i = 0; i < count; ++i) {
+        await new Promise(requestAnimationFrame);
+        const control = document.querySelector<HTMLElement>(`[data-command=${command}]`);
+        if (!control) throw new Error(`There is no button for ${command}.`);
+        const start = performance.now();
+        control.click();
+        // The next task runs after this frame's style, layout and paint.
+        await new Promise((done) => {
+            const { port1, port2 } = new MessageChannel();
+            port1.onmessage = done;
+            port2.postMessage(null);
+        });
+        times.push(performance.now() - start);
+    }
+    return times.sort((a, b) => a - b)[Math.floor(count * 0.95)] ?? NaN;
+}
+
 test('a step is drawn', async ({ page }) => {
     await openRaft(page);
-    await button(page, 'Pause').click();
-    const times = await button(page, 'Step').evaluate(async (step: HTMLElement) => {
-        const times: number[] = [];
-        for (let i = 0; i < 300; ++i) {
-            await new Promise(requestAnimationFrame);
-            const start = performance.now();
-            step.click();
-            // The next task runs after this frame's style, layout and paint.
-            await new Promise((done) => {
-                const { port1, port2 } = new MessageChannel();
-                port1.onmessage = done;
-                port2.postMessage(null);
-            });
-            times.push(performance.now() - start);
-        }
-        return times.sort((a, b) => a - b);
-    });
-    report(
-        'A step, 95th percentile',
-        times[Math.floor(times.length * 0.95)] ?? NaN,
-        'ms',
-    ).toBeLessThanOrEqual(16);
+    const time = await page.evaluate(timeResponses, { command: 'step', count: 300 });
+    report('A step, 95th percentile', time, 'ms').toBeLessThanOrEqual(16);
+});
+
+test.describe('with Inspect closed', () => {
+    test.use(inspectClosed);
+
+    // The clicks alternate between starting a motion and skipping to its sentence.
+    for (const topic of mainCourses)
+        test(`Next responds: ${topic}`, async ({ page }) => {
+            await page.goto(`#/sandbox/${topic}`);
+            await expect(item(page, 'cue')).toBeVisible();
+            const time = await page.evaluate(timeResponses, { command: 'next', count: 100 });
+            report(`Next in ${topic}, 95th percentile`, time, 'ms').toBeLessThanOrEqual(16);
+        });
 });
 
 test('search results appear', async ({ page }) => {

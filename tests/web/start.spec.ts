@@ -1,24 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The start page: the tour of a first visit, and the main topics.
+// The start page: the scenario of a first visit, and the main topics.
 import type { Page } from '@playwright/test';
-import { linkTo, pointOf, position, server } from './support/diagram';
+import { linkTo, narration, pointOf, position, server } from './support/diagram';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 
-const headline = (page: Page) => page.getByRole('region', { name: 'Try it' }).getByRole('heading');
-const leader = (page: Page) =>
-    page.locator('[data-i^="server/"]:not([data-o])', { hasText: 'leader' });
 const topics = (page: Page) => page.locator('.main-topics').getByRole('link');
 
-test('a click crashes the leader, and the election leads to its lesson', async ({ page }) => {
+test('a click crashes the leader, and the scenario leads to its lesson', async ({ page }) => {
     await page.goto('#/');
-    await expect(headline(page)).toHaveText('Click the leader to crash it.');
+    await expect(narration(page)).toContainText('Five servers');
     await expect(topics(page)).toHaveCount(5);
     await expect(topics(page).last()).toBeInViewport({ ratio: 1 });
-    const { x, y } = await pointOf(leader(page));
+    await button(page, 'Next').click();
+    await expect(button(page, 'Crash the leader')).toBeVisible();
+    const { x, y } = await pointOf(server(page, 'S1'));
     await page.mouse.click(x, y);
-    await expect(headline(page)).toContainText('is the new leader', { timeout: 90_000 });
-    await button(page, 'Pause animation').click();
-    await expect(button(page, 'Play animation')).toBeVisible();
+    await expect(narration(page)).toContainText('Without heartbeats');
+    await expect(page.getByRole('heading', { name: /Replacing a leader/ })).toBeVisible();
     await page.getByRole('link', { name: 'Take the lesson' }).click();
     await expect(page).toHaveURL(/lesson\/raft\/election\?page=a-cluster-without-a-leader$/);
 });
@@ -26,20 +24,16 @@ test('a click crashes the leader, and the election leads to its lesson', async (
 test.describe('with reduced motion', () => {
     test.use(reducedMotion);
 
-    test('the tour waits for each key press', async ({ page }) => {
+    test('the scenario waits for each key press, and leads to the sandbox', async ({ page }) => {
         await page.goto('#/');
-        await expect(button(page, 'Play animation')).toBeVisible();
-        await button(page, 'Crash the leader').press('Enter');
-        for (const text of ['heartbeats stop', 'starts an election', 'collects votes']) {
-            await expect(headline(page)).toContainText(text);
-            await page.keyboard.press('Enter');
+        await button(page, 'Next').focus();
+        for (const text of ['election timer', 'Without heartbeats', 'new term']) {
+            await page.keyboard.press('ArrowRight');
+            await expect(narration(page)).toContainText(text);
         }
-        await expect(headline(page)).toContainText('is the new leader');
         await expectAccessible(page);
-        await page.getByRole('application').press('ArrowDown');
-        await page.keyboard.press('Enter');
-        await expect(headline(page)).toContainText('S1');
-        await expect(page.getByRole('dialog')).toHaveCount(0);
+        await page.getByRole('link', { name: 'Open the sandbox' }).click();
+        await expect(page.locator('.chooser')).toContainText('Replacing a leader');
     });
 
     test('the autosave leaves a link alone while it waits for a download', async ({ page }) => {
@@ -85,12 +79,13 @@ test.describe('on a phone', () => {
 
     test('a tap crashes the leader, and the diagram stays in place', async ({ page }) => {
         await page.goto('#/');
-        await expect(leader(page)).toBeInViewport();
+        await button(page, 'Next').tap();
+        await expect(server(page, 'S1')).toBeInViewport();
         await page.evaluate(() => document.fonts.ready);
         const before = await page.locator('.canvas').boundingBox();
-        const { x, y } = await pointOf(leader(page));
+        const { x, y } = await pointOf(server(page, 'S1'));
         await page.touchscreen.tap(x, y);
-        await expect(headline(page)).toContainText('heartbeats stop');
+        await expect(narration(page)).toContainText('Without heartbeats');
         expect(await page.locator('.canvas').boundingBox()).toEqual(before);
         await expectAccessible(page);
     });
@@ -106,7 +101,7 @@ test.describe('on a server that forbids inline scripts', () => {
             await route.fulfill({ response, headers: { ...response.headers(), ...policy } });
         });
         await page.goto('#/');
-        await expect(headline(page)).toBeVisible();
+        await expect(server(page, 'S1')).toBeVisible();
         await expect(page.locator('script[src*="main-"]')).toBeAttached();
     });
 });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { item, linkTo } from './support/diagram';
+import { item, linkTo, narration } from './support/diagram';
 import { button, expect, test } from './support/fixtures';
 
 test('a single step moves its request as one object, and then rests', async ({ page }) => {
@@ -14,12 +14,16 @@ test('a single step moves its request as one object, and then rests', async ({ p
     await expect(request).toHaveCount(1);
 });
 
-test('the ring opens on a join, and tells its result once the keys have landed', async ({
-    page,
-}) => {
+test('a sentence waits until the picture has come to rest', async ({ page }) => {
     await page.goto('#/sandbox/ring');
-    const caption = page.getByRole('log');
-    await expect(caption).toContainText('k2 belongs to C', { timeout: 10_000 });
-    await expect(caption).toContainText('D joins the ring.', { timeout: 10_000 });
-    await expect(caption).toContainText('moves 3 of 12 keys', { timeout: 15_000 });
+    await expect(item(page, 'cue')).toBeVisible();
+    const opening = await narration(page).innerText();
+    const duringMotion = await button(page, /^Next/).evaluate(async (next: HTMLElement) => {
+        next.click();
+        await new Promise(requestAnimationFrame);
+        return document.querySelectorAll('[data-i^="cue"], .narration p').length;
+    });
+    expect(duringMotion).toBe(0);
+    await expect(item(page, 'cue')).toBeVisible();
+    await expect(narration(page)).not.toHaveText(opening);
 });

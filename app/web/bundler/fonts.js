@@ -37,6 +37,13 @@ const CHARACTER_SETS = [
     ],
 ];
 
+// Hints are a third of the monospaced font, and diagrams draw their text without them.
+const SUBSET = /** @type {const} */ ({
+    targetFormat: 'woff2',
+    noLayoutClosure: true,
+    noHinting: true,
+});
+
 /** Returns the rules for the fonts, given a function that makes a font's URL. */
 export async function addFonts() {
     /** @type {{family: string, weight: number, range: string, path: string}[]} */
@@ -54,8 +61,8 @@ export async function addFonts() {
             .join();
         for (const [family, weight, file] of FONTS) {
             const font = readFileSync(join(resources, 'fonts', file));
-            const subset = await cached([font, characters], () =>
-                subsetFont(font, characters, { targetFormat: 'woff2', noLayoutClosure: true }),
+            const subset = await cached([font, characters, JSON.stringify(SUBSET)], () =>
+                subsetFont(font, characters, SUBSET),
             );
             faces.push({
                 family,

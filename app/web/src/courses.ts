@@ -7,26 +7,27 @@ import { createFile } from './engine';
 const FOLDER = '/built-in';
 /** The glossaries, the misconceptions and the list of figures. */
 export const REFERENCE = 'reference';
-/** Every download, in the order of prefetching. A course has "NAME" and "practice-NAME". */
+/** Every download, in the order of prefetching. A course has "NAME", "practice-NAME" and "lectures-NAME". */
 export const allCourses = [...new Set([REFERENCE, ...Object.keys(ASSETS.courses)])];
 
 type Texts = Record<string, string>;
 /** The downloads that each engine has. */
 const installed = new WeakMap<FileSystem, Set<Texts>>();
 
-function courseIn(link: string, pattern: RegExp): string[] | null {
-    const name = pattern.exec(link)?.[1];
-    return name ? allCourses.filter((course) => course === name) : null;
-}
+const existing = (...names: string[]) => allCourses.filter((course) => names.includes(course));
 
 /** What this link needs before it can open. A teacher's own lesson needs no built-in course. */
-export const coursesFor = (link: string) => courseIn(link, /^#\/lesson\/(\w+)/) ?? allCourses;
+export function coursesFor(link: string): string[] {
+    const [, id = '', course] = /^#\/lesson\/((\w+)[^?]*)/.exec(link) ?? [];
+    if (!course) return allCourses;
+    return existing(course, ASSETS.lectures.includes(id) ? `lectures-${course}` : '');
+}
 
 /** The same for a student without saved work. */
 export function coursesForFirstVisit(link: string): string[] {
     if (/^#?\/?$|^#\/(embed\/)?(sandbox|run)\b/.test(link)) return [];
-    const course = courseIn(link, /^#\/course\/(\w+)/);
-    return course?.flatMap((name) => [name, `practice-${name}`]) ?? coursesFor(link);
+    const course = /^#\/course\/(\w+)/.exec(link)?.[1];
+    return course ? existing(course, `practice-${course}`, `lectures-${course}`) : coursesFor(link);
 }
 
 async function loadByPath<Value>(asset: string): Promise<Record<string, Value>> {

@@ -16,7 +16,7 @@ export async function chooseFrom(
 
 /** Runs the best match of the command search, by keyboard. */
 export async function runCommand(page: Page, text: string): Promise<void> {
-    await expect(button(page, 'Menu')).toBeVisible();
+    await expect(page.locator('.sandbox-bar')).toBeVisible();
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Search commands' }).fill(text);
     await page.keyboard.press('Enter');

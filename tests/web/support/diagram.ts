@@ -11,6 +11,7 @@ export const linkTo = (script: string) => `#/run/${deflateSync(script).toString(
 export const diagram = (page: Page) => page.locator('.canvas > svg');
 export const item = (page: Page, id: string) => page.locator(`[data-i="${id}"]`);
 export const server = (page: Page, name: string) => item(page, `server/${name}`);
+export const narration = (page: Page) => page.getByRole('log', { name: 'Narration' });
 export const position = (page: Page) => page.locator('.position');
 
 /** A point of a mark, given as fractions of its width and height. */

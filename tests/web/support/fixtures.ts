@@ -11,7 +11,16 @@ export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, is
 export const tablet = { viewport: { width: 820, height: 1180 }, hasTouch: true, isMobile: true };
 export const reducedMotion = { contextOptions: { reducedMotion: 'reduce' } } as const;
 
-export const test = base.extend<{ allowedErrors: RegExp | null }, { site: string }>({
+/** The sandbox as a first visit shows it. Other tests need the timeline and the side panel. */
+export const inspectClosed = { isInspecting: false };
+
+interface Options {
+    allowedErrors: RegExp | null;
+    isInspecting: boolean;
+}
+
+export const test = base.extend<Options, { site: string }>({
+    isInspecting: [true, { option: true }],
     allowedErrors: [null, { option: true }],
     site: [
         // eslint-disable-next-line no-empty-pattern -- Playwright reads dependencies from the pattern.
@@ -23,7 +32,7 @@ export const test = base.extend<{ allowedErrors: RegExp | null }, { site: string
         { scope: 'worker' },
     ],
     baseURL: ({ site }, use) => use(site),
-    context: async ({ context, allowedErrors }, use) => {
+    context: async ({ context, allowedErrors, isInspecting }, use) => {
         const problems: string[] = [];
         context.on('weberror', (error) => problems.push(error.error().message));
         context.on('console', (message) => {
@@ -38,13 +47,14 @@ export const test = base.extend<{ allowedErrors: RegExp | null }, { site: string
         // start. Without this listener, a key press right after waitForEvent() can get there first.
         context.on('page', (page) => page.on('filechooser', () => undefined));
         // Choices stay in the file's order unless a test sets a seed.
-        await context.addInitScript(() => {
+        await context.addInitScript((opensInspect) => {
             try {
                 localStorage['lockstep/shuffle'] ??= '0';
+                if (opensInspect) localStorage['lockstep/inspect'] ??= 'open';
             } catch {
                 // Some tests block storage.
             }
-        });
+        }, isInspecting);
         await use(context);
         expect(problems).toEqual([]);
     },
