@@ -201,8 +201,7 @@ void CompareMode::addPictures(msg::CompareUpdate& update, bool isTick) {
                                   .height = drawn.size.height,
                                   .description = isChart ? drawn.title : drawn.description.text,
                                   .slides = isChart && fadesInPoints,
-                                  .marks = marksSince(drawn, context_.palette, previous),
-                                  .panels = {}};
+                                  .marks = marksSince(drawn, context_.palette, previous)};
     }
 }
 

@@ -121,7 +121,7 @@ void addGalleryQueries(const Extension& engine) {
         [engine](const auto& request) -> Nullable<msg::SandboxRun> {
             const TopicInterface* topic = engine.context.catalog.find(request.topic);
             session::Simulation simulation(engine.context.catalog);
-            if (!topic || !simulation.sandbox.openTopic(*topic, false).empty()) return std::nullopt;
+            if (!topic || !simulation.sandbox.openTopic(*topic).empty()) return std::nullopt;
             const Timeline& run = simulation.run.timeline();
             return msg::SandboxRun{.script = script::writeSession(run),
                                    .isSetUp = builder::startsInSetUp(run)};
