@@ -184,6 +184,8 @@ export class DiagramPointer {
         const at = pointerAt(this.picture, event);
         this.store.send({ call: 'release', ...at });
         if (!isTouch(event)) this.hover(this.store.form ? undefined : at);
+        // The hint is about to be out of date. The next move brings it back.
+        this.onHint(null);
     };
 
     private readonly onLeave = (event: PointerEvent) => {
