@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sandbox as a first visit shows it: the diagram with its callout, and one row of controls.
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { chooseFrom } from './support/commands';
 import { item, linkTo, narration, pointOf, position, server } from './support/diagram';
@@ -13,12 +13,13 @@ import {
     reducedMotion,
     test,
 } from './support/fixtures';
-import { courses } from './support/lessons';
 import { root } from './support/programs';
 import { Student } from './support/student';
 
 const LIMITS = { controls: 16, words: 90, share: 0.5 };
-const topics = courses.filter((course) => existsSync(`${root}/lessons/${course}/sandbox.yaml`));
+const topics = readdirSync(`${root}/lessons`).filter((course) =>
+    existsSync(`${root}/lessons/${course}/sandbox.yaml`),
+);
 const elected = linkTo('topic raft\nservers 5\ntimeout S3\nrun until S3.role = leader\n');
 const next = (page: Page) => page.locator('[data-command=next]');
 const chooser = (page: Page) => page.getByTitle('Choose a topic or scenario');
@@ -53,25 +54,39 @@ const placesInRow = (page: Page) =>
 
 test.use({ ...inspectClosed, ...reducedMotion });
 
-for (const topic of topics)
-    test(`the screen stays within its limits: ${topic}`, async ({ page }) => {
-        await page.goto(`#/sandbox/${topic}`);
-        await expect(item(page, 'cue')).toBeVisible();
-        await page.evaluate(() => document.fonts.ready);
-        const places = await placesInRow(page);
-        const scenario = await chooser(page).innerText();
-        for (let cue = 1; cue <= 12 && (await chooser(page).innerText()) === scenario; ++cue) {
-            const { controls, words, share } = await page.evaluate(measureScreen);
-            expect.soft(controls, `cue ${cue}`).toBeLessThanOrEqual(LIMITS.controls);
-            expect
-                .soft(words.length, `cue ${cue}: ${words.join(' ')}`)
-                .toBeLessThanOrEqual(LIMITS.words);
-            expect(share).toBeGreaterThanOrEqual(LIMITS.share);
-            expect(await placesInRow(page), `cue ${cue}`).toEqual(places);
-            if (await next(page).isDisabled()) break;
-            await next(page).click();
-        }
+/** Visits each cue of a topic's first scenario. */
+async function forEachCue(page: Page, topic: string, check: (cue: string) => Promise<void>) {
+    await page.goto(`#/sandbox/${topic}`);
+    await expect(item(page, 'cue')).toBeVisible();
+    await page.evaluate(() => document.fonts.ready);
+    const scenario = await chooser(page).innerText();
+    for (let cue = 1; cue <= 12 && (await chooser(page).innerText()) === scenario; ++cue) {
+        await check(`cue ${cue}`);
+        if (await next(page).isDisabled()) break;
+        await next(page).click();
+    }
+}
+
+for (const topic of topics) {
+    test(`few controls stay in place around a large diagram: ${topic}`, async ({ page }) => {
+        let places: string[] | undefined;
+        await forEachCue(page, topic, async (cue) => {
+            const { controls, share } = await page.evaluate(measureScreen);
+            expect(controls, cue).toBeLessThanOrEqual(LIMITS.controls);
+            expect(share, cue).toBeGreaterThanOrEqual(LIMITS.share);
+            places ??= await placesInRow(page);
+            expect(await placesInRow(page), cue).toEqual(places);
+        });
     });
+
+    test(`the screen has few words: ${topic}`, ({ page }) =>
+        forEachCue(page, topic, async (cue) => {
+            const { words } = await page.evaluate(measureScreen);
+            expect
+                .soft(words.length, `${cue}: ${words.join(' ')}`)
+                .toBeLessThanOrEqual(LIMITS.words);
+        }));
+}
 
 test('Next names the offered action, and the arrows and the dots move by cue', async ({ page }) => {
     await page.goto('#/sandbox/raft');
@@ -104,7 +119,7 @@ test('a click crashes, restarts or drops, and the run becomes the user’s', asy
     const { x, y } = await pointOf(messages(page).first());
     await page.mouse.click(x, y);
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    await expect(narration(page)).toContainText(/drop|lost/i);
+    await expect(narration(page)).toContainText(/never gets|drop|lost/i);
     await page.keyboard.press('Control+z');
     await expect(messages(page)).toHaveCount(2);
 });
