@@ -3,7 +3,7 @@
 // Reads both modules from that folder, and writes player/site and player/standalone.html into it.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import {
     addAsset,
@@ -52,6 +52,14 @@ function readCourses() {
     return /** @type {Record<string, Record<string, string>>} */ (parsed);
 }
 
+/** The names of the lessons in each part of a course. */
+const listParts = () =>
+    Object.fromEntries(
+        Object.entries(readCourses())
+            .filter(([name]) => /-\d+$/.test(name))
+            .map(([name, files]) => [name, Object.keys(files).map((path) => basename(path, '.md'))]),
+    );
+
 function listNumberedScenarios() {
     const archive = readFileSync(join(webFolder, '../window/runs/released_scenarios.json'), 'utf8');
     /** @type {(text: string) => Record<string, {'0.6.0'?: [number, string]}[]>} */
@@ -66,14 +74,6 @@ function listNumberedScenarios() {
     );
 }
 
-/** @param {string} lesson */
-const idOf = (lesson) => /^---\n(?:.+\n)*?id: (.+)/.exec(lesson)?.[1] ?? [];
-
-const listLectures = () =>
-    Object.entries(readCourses())
-        .filter(([name]) => name.startsWith('lectures-'))
-        .flatMap(([, files]) => Object.values(files).flatMap(idOf));
-
 /** The topics that on_demand.cmake leaves out of the student's module, and their lessons. */
 function listOnDemand() {
     const folder = join(webFolder, '../../core/topics');
@@ -83,7 +83,7 @@ function listOnDemand() {
     const lessons = Object.values(readCourses())
         .flatMap((files) => Object.entries(files))
         .filter(([, text]) => topics.some((id) => text.includes(`\ntopic ${id}\n`)))
-        .flatMap(([, text]) => idOf(text));
+        .flatMap(([, text]) => /^---\n(?:.+\n)*?id: (.+)/.exec(text)?.[1] ?? []);
     return { topics, lessons };
 }
 
@@ -155,15 +155,7 @@ const notes = Object.values(courses)
     .map((course) => course.notes)
     .filter(Boolean);
 const { js, css } = await bundleStudent(teachingBundle.borrowed, {
-    ASSETS: {
-        student,
-        teaching,
-        rules,
-        licenses,
-        courses,
-        lectures: listLectures(),
-        onDemand: listOnDemand(),
-    },
+    ASSETS: { student, teaching, rules, licenses, courses, parts: listParts(), onDemand: listOnDemand() },
     NUMBERED_SCENARIOS: listNumberedScenarios(),
 });
 const loading = await bundle({ entryPoints: ['src/styles/loading.css'] });

@@ -7,6 +7,10 @@ import { basename, dirname, join } from 'node:path';
 
 const LESSON = /^lessons\/\w+\/(?!(course|glossary|practice)\.md)[\w-]+\.md$/;
 
+// Smaller parts compress worse, and larger ones delay the first lesson.
+const LESSONS_PER_PART = 5;
+const MIN_LESSONS_TO_SPLIT = 8;
+
 /**
  * Keeps the outlines of a released.txt (core/lesson/history.h), and the text of its retired tasks.
  * @param {string} archive
@@ -27,9 +31,9 @@ function trimArchive(archive) {
 
 /**
  * The name of the download that has this file, unless it stays in the module.
- * @type {(path: string, text: string) => string | null}
+ * @param {string} path
  */
-function downloadOf(path, text) {
+function downloadOf(path) {
     const course = basename(dirname(path));
     if (/\/(glossary|misconceptions|syllabus)\.md$/.test(path) && !LESSON.test(path))
         return 'reference';
@@ -37,9 +41,10 @@ function downloadOf(path, text) {
     // Every course has been downloaded by the time that an on-demand topic runs.
     const isOnDemand = existsSync(join(from, 'core/topics', course, 'on_demand.cpp'));
     if (isOnDemand && basename(path) === 'sandbox.yaml') return course;
-    if (LESSON.test(path) && listingOf(text).includes('\nkind: lecture\n'))
-        return `lectures-${course}`;
-    return LESSON.test(path) || /^lessons\/\w+\/released\.txt$/.test(path) ? course : null;
+    if (!LESSON.test(path)) return /^lessons\/\w+\/released\.txt$/.test(path) ? course : null;
+    const lessons = paths.filter((other) => LESSON.test(other) && dirname(other) === dirname(path));
+    if (lessons.length < MIN_LESSONS_TO_SPLIT) return course;
+    return `${course}-${Math.floor(lessons.indexOf(path) / LESSONS_PER_PART) + 1}`;
 }
 
 /** @param {string} lesson */
@@ -53,9 +58,9 @@ const downloads = {};
 const [from = '', to = '', ...paths] = process.argv.slice(2);
 for (const path of paths) {
     let bytes = readFileSync(join(from, path));
-    const text = bytes.toString();
-    const download = downloadOf(path, text);
+    const download = downloadOf(path);
     if (download) {
+        const text = bytes.toString();
         (downloads[download] ??= {})[path] =
             basename(path) === 'released.txt' ? trimArchive(text) : text;
         bytes = LESSON.test(path) ? Buffer.from(listingOf(text)) : bytes.subarray(0, 1);

@@ -233,7 +233,7 @@ test('sliders act while they are dragged, and each drag is one undo step', async
     await button(page, 'Undo').click();
     await expect(position(page)).toContainText('Step 0');
     await chooseFrom(page, 'Menu', 'Edit');
-    await expect(button(page, 'Undo')).toBeDisabled();
+    await expect(page.getByRole('dialog').getByRole('button', { name: 'Undo' })).toBeDisabled();
 });
 
 test.describe('on a phone', () => {

@@ -330,7 +330,12 @@ test.describe('tools', () => {
         await expectAccessible(page);
         await presenter.locator('.predicted').first().click();
         await expect(card).toContainText(/Correct answer.*of 1 correct/);
-        await page.keyboard.type(']2');
+        // There can be other cues before the next question.
+        await expect(async () => {
+            await page.keyboard.press(']');
+            await expect(button(page, 'Show me')).toBeVisible({ timeout: 1000 });
+        }).toPass();
+        await page.keyboard.press('2');
         await expect(card).toContainText('of 2 correct');
         await page.keyboard.press('Escape');
         await expect(card).toBeHidden();

@@ -8,10 +8,9 @@ import { root } from './support/programs';
 
 const tab = (page: Page, name: string) => page.getByRole('tab', { name });
 // The button that adds a node is not part of the state: it stays wherever it last found space.
-// Nor is the callout, since a scenario's note can be about a time between two steps.
 const stateMarkup = (page: Page) =>
     diagram(page)
-        .locator('> :not([data-i="add-node"], [data-i^="cue"])')
+        .locator('> :not([data-i="add-node"])')
         .evaluateAll((marks) => marks.map((mark) => mark.outerHTML).join('\n'));
 
 test.use(reducedMotion);
@@ -39,6 +38,8 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
             page.locator(hasRules ? '.rules section' : '.invariant').first(),
         ).toBeVisible();
         await expect(diagram(page).locator('[data-i]').first()).toBeAttached();
+        // It can open between two steps, with messages in flight.
+        for (const name of ['Step', 'Step back']) await button(page, name).click();
         const start = await stateMarkup(page);
         await page.keyboard.press('Shift+ArrowRight');
         await expect(position(page)).toContainText(`Step ${opening + 1} `);
@@ -98,7 +99,7 @@ test('Why? replays the causes of an election, and the pace can be switched', asy
     const sentence = await narration(page).innerText();
     await item(page, 'cue/why').click();
     await item(page, 'cue/causes').click();
-    await expect(narration(page)).toContainText(/S1.*starts an election/);
+    await expect(narration(page)).toContainText(/votes for S1/);
     await expect(narration(page)).toContainText(sentence, { timeout: 60_000 });
     await page.getByRole('button', { name: 'Steady' }).click();
     await expect(page.getByRole('button', { name: 'Steady', pressed: true })).toBeVisible();

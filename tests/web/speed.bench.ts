@@ -18,13 +18,13 @@ import { serve } from './support/server';
 import { Student } from './support/student';
 
 function report(name: string, value: number, unit: string) {
-    console.log(`${name}: ${value.toFixed(2)} ${unit}`);
+    console.log(`${name}: ${value.toFixed(unit === 'MB' ? 3 : 2)} ${unit}`);
     return expect.soft(value, name);
 }
 
 async function openRaft(page: Page) {
     await page.goto('#/sandbox/raft/first-election');
-    await expect(page.locator('[data-i^="server/"]:not([data-o])')).toHaveCount(5);
+    await expect(item(page, 'server/S5')).toBeVisible();
 }
 
 const STUDENT_LIMITS = { megabytes: 3, seconds: 3 };

@@ -7,27 +7,35 @@ import { createFile } from './engine';
 const FOLDER = '/built-in';
 /** The glossaries, the misconceptions and the list of figures. */
 export const REFERENCE = 'reference';
-/** Every download, in the order of prefetching. A course has "NAME", "practice-NAME" and "lectures-NAME". */
+/**
+ * Every download, in the order of prefetching. A course has "NAME" and "practice-NAME". A long one
+ * has its lessons in parts, from "NAME-1" on.
+ */
 export const allCourses = [...new Set([REFERENCE, ...Object.keys(ASSETS.courses)])];
 
 type Texts = Record<string, string>;
 /** The downloads that each engine has. */
 const installed = new WeakMap<FileSystem, Set<Texts>>();
 
-const existing = (...names: string[]) => allCourses.filter((course) => names.includes(course));
+/** A course with the part that has this lesson, or else with all of its parts. */
+function downloadsOf(course: string, lesson = ''): string[] {
+    const parts = Object.keys(ASSETS.parts).filter((name) => name.startsWith(`${course}-`));
+    const own = parts.filter((name) => ASSETS.parts[name]?.includes(lesson));
+    return allCourses.includes(course) ? [course, ...(own.length > 0 ? own : parts)] : [];
+}
 
 /** What this link needs before it can open. A teacher's own lesson needs no built-in course. */
 export function coursesFor(link: string): string[] {
-    const [, id = '', course] = /^#\/lesson\/((\w+)[^?]*)/.exec(link) ?? [];
-    if (!course) return allCourses;
-    return existing(course, ASSETS.lectures.includes(id) ? `lectures-${course}` : '');
+    const [, course, lesson] = /^#\/lesson\/(\w+)\/?([\w-]*)/.exec(link) ?? [];
+    return course ? downloadsOf(course, lesson) : allCourses;
 }
 
 /** The same for a student without saved work. */
 export function coursesForFirstVisit(link: string): string[] {
     if (/^#?\/?$|^#\/(embed\/)?(sandbox|run)\b/.test(link)) return [];
     const course = /^#\/course\/(\w+)/.exec(link)?.[1];
-    return course ? existing(course, `practice-${course}`, `lectures-${course}`) : coursesFor(link);
+    if (!course) return coursesFor(link);
+    return allCourses.includes(course) ? [...downloadsOf(course), `practice-${course}`] : [];
 }
 
 async function loadByPath<Value>(asset: string): Promise<Record<string, Value>> {

@@ -43,8 +43,8 @@ declare const ASSETS: {
     rules: string;
     licenses: string;
     courses: Record<string, { lessons: string; notes: string }>;
-    /** The ids of the built-in lectures. */
-    lectures: string[];
+    /** The names of the lessons in each download that is a part of a course. */
+    parts: Record<string, string[] | undefined>;
     /** The ids of the topics that only `teaching` can run, and of their built-in lessons. */
     onDemand: { topics: string[]; lessons: string[] };
 };
