@@ -11,20 +11,28 @@ namespace lockstep::figures {
 namespace {
 
 constexpr int solidCellCost = 2000;
-constexpr int lineCellCost = 60;
+constexpr int lineCellCost = 500;
+constexpr int routeCellCost = 100;
+constexpr double routeWidth = 24;
 constexpr int backgroundCellCost = 1;
 
 }  // namespace
 
-Coverage::Coverage(const drawing::Figure& figure, drawing::Time time)
+Coverage::Coverage(const drawing::Figure& figure, drawing::Time time, bool includesRoutes)
     : columns_(static_cast<std::size_t>(figure.size.width / cellSize) + 1),
       rows_(static_cast<std::size_t>(figure.size.height / cellSize) + 1),
       sums_((columns_ + 1) * (rows_ + 1)) {
     const double largeArea = figure.size.width * figure.size.height / 12;
     for (const drawing::Mark& mark : figure.marks) {
-        for (const drawing::Part& part : mark.parts)
+        const drawing::Mark still = mark.flight ? at(mark, time) : drawing::Mark();
+        for (const drawing::Part& part : mark.flight ? still.parts : mark.parts) {
             addPart(part, placeAt(mark, time), largeArea);
-        if (mark.flight) addLine(mark.flight->from, mark.flight->to);
+            const bool isLink = mark.layer == drawing::Layer::links &&
+                                std::holds_alternative<drawing::Path>(part.shape);
+            if (includesRoutes && isLink) addOutline(part, mark.place, routeWidth, routeCellCost);
+        }
+        if (includesRoutes && mark.flight)
+            addLine(mark.flight->from, mark.flight->to, routeWidth, routeCellCost);
     }
     const std::size_t stride = columns_ + 1;
     for (std::size_t y = 1; y <= rows_; ++y) {
@@ -34,16 +42,22 @@ Coverage::Coverage(const drawing::Figure& figure, drawing::Time time)
 }
 
 void Coverage::addPart(const drawing::Part& part, drawing::Point place, double largeArea) {
-    if (part.trail > 0 || part.style.opacity == 0) return;
+    if (part.style.opacity == 0 || (!part.style.fill && !part.style.stroke && !part.bitmap)) return;
     const drawing::Rect bounds = moved(boundsOf(part), place);
     const bool isLarge = bounds.width * bounds.height > largeArea;
-    const bool isLine = !part.style.fill && std::holds_alternative<drawing::Path>(part.shape);
-    if (!isLine && !isLarge) return fill(bounds, solidCellCost);
+    const bool isLine = !part.style.fill && !std::holds_alternative<drawing::Box>(part.shape);
+    if ((!isLine && !isLarge) || std::holds_alternative<drawing::Text>(part.shape))
+        return fill(bounds, solidCellCost);
     if (part.style.fill) fill(bounds, backgroundCellCost);
+    addOutline(part, place, part.style.width, lineCellCost);
+}
+
+void Coverage::addOutline(const drawing::Part& part, drawing::Point place, double width, int cost) {
     for (const drawing::Outline& outline : outlinesOf(part.shape)) {
         for (std::size_t i = 1; i < outline.points.size(); ++i)
-            addLine(place + outline.points[i - 1], place + outline.points[i]);
-        if (outline.closed) addLine(place + outline.points.back(), place + outline.points.front());
+            addLine(place + outline.points[i - 1], place + outline.points[i], width, cost);
+        if (outline.closed)
+            addLine(place + outline.points.back(), place + outline.points.front(), width, cost);
     }
 }
 
@@ -64,10 +78,10 @@ void Coverage::fill(const drawing::Rect& rect, int cost) {
     }
 }
 
-void Coverage::addLine(drawing::Point from, drawing::Point to) {
+void Coverage::addLine(drawing::Point from, drawing::Point to, double width, int cost) {
     const int samples = static_cast<int>(distance(from, to) / cellSize) + 1;
     for (int i = 0; i <= samples; ++i)
-        fill(around(between(from, to, static_cast<double>(i) / samples), {0, 0}), lineCellCost);
+        fill(around(between(from, to, static_cast<double>(i) / samples), {width, width}), cost);
 }
 
 double Coverage::costOf(const drawing::Rect& rect) const {

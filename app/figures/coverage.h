@@ -12,7 +12,8 @@ class Coverage {
 public:
     static constexpr double cellSize = 6;
 
-    Coverage(const drawing::Figure& figure, drawing::Time time);
+    // With `includesRoutes`, the space that messages may travel through is taken too.
+    Coverage(const drawing::Figure& figure, drawing::Time time, bool includesRoutes);
 
     // Text and shapes count far more than lines, and lines more than backgrounds.
     double costOf(const drawing::Rect& rect) const;
@@ -20,7 +21,8 @@ public:
 private:
     void addPart(const drawing::Part& part, drawing::Point place, double largeArea);
     void fill(const drawing::Rect& rect, int cost);
-    void addLine(drawing::Point from, drawing::Point to);
+    void addOutline(const drawing::Part& part, drawing::Point place, double width, int cost);
+    void addLine(drawing::Point from, drawing::Point to, double width, int cost);
     std::size_t column(double x) const;
     std::size_t row(double y) const;
 

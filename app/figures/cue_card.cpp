@@ -245,9 +245,20 @@ void addTail(Mark& mark, const Rect& card, const Rect& target, Ink ink) {
              stroked(ink, 1.5));
 }
 
+bool crossesNode(const Figure& figure, const Mark& subject, std::pair<Point, Point> tail) {
+    return std::ranges::any_of(figure.marks, [&](const Mark& mark) {
+        const Part* body = mark.role == Role::node && &mark != &subject ? bodyOf(mark) : nullptr;
+        if (!body) return false;
+        const Rect bounds = moved(boundsOf(*body), mark.place);
+        return !contains(bounds, tail.second) &&
+               distanceToSegment(bounds.center(), tail.first, tail.second) <
+                   std::min(bounds.width, bounds.height) / 2;
+    });
+}
+
 double crossingCost(const Coverage& taken, Point start, Point end) {
     constexpr double clearance = 12;  // from the subject itself
-    constexpr double share = 0.02;
+    constexpr double share = 0.008;
     const double length = distance(start, end) - clearance;
     double cost = 0;
     for (int i = 0; i * Coverage::cellSize < length; ++i)
@@ -273,7 +284,7 @@ const Mark* subjectOf(const Figure& figure, const CueCard& card) {
 
 Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time) {
     constexpr double idealGap = 26;
-    constexpr double farGap = 95;
+    constexpr double farGap = 60;  // 120 px on a projector, with some room to spare
     constexpr double idealWidth = 270;
     const Rect area = grown(Rect{0, 0, figure.size.width, figure.size.height}, -cardMargin);
     const std::vector<CardWord> words = wordsOfCard(figure, card);
@@ -291,10 +302,11 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
     }
     const Rect target =
         subject ? targetOf(*subject, time) : around({area.center().x, area.bottom()}, {});
-    const Coverage taken(figure, time);
+    const Coverage taken(figure, time, card.keepsRunning);
     Rect best;
     double lowest = std::numeric_limits<double>::infinity();
-    for (const double width : {idealWidth, 210.0, 340.0, 170.0, 460.0, 640.0, area.width}) {
+    for (const double width :
+         {idealWidth, 210.0, 240.0, 300.0, 340.0, 170.0, 140.0, 400.0, 480.0, 640.0, area.width}) {
         const Size box = CardLayout(card, words, size, std::min(width, area.width)).size();
         const auto rows = static_cast<int>((area.height - box.height) / Coverage::cellSize);
         const auto columns = static_cast<int>((area.width - box.width) / Coverage::cellSize);
@@ -309,7 +321,7 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
                 if (cost >= lowest) continue;
                 const auto [start, end] = tailOf(rect, target);
                 const double gap = distance(start, end);
-                cost += std::abs(gap - idealGap) + 2 * std::max(0.0, gap - farGap) +
+                cost += std::abs(gap - idealGap) + 3 * std::max(0.0, gap - farGap) +
                         distance(rect.center(), target.center()) / 20;
                 if (cost >= lowest || (cost += crossingCost(taken, start, end)) >= lowest) continue;
                 lowest = cost;
@@ -329,10 +341,12 @@ void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing:
     box.add("box", Box{place, 10}, outlined(Ink::panel, card.ink, 1.5));
     if (subject) {
         const Rect target = targetOf(*subject, time);
-        // Below a phone's diagram, a line would cross other nodes. The highlight is enough.
+        // Where a line would cross other nodes, as below a phone's diagram, the highlight is
+        // enough.
         const bool isFar = figure.size.width < narrowestWideFigure &&
                            place.y - target.bottom() > 2 * cardLinkHeight;
-        if (!isFar) addTail(box, place, target, card.ink);
+        if (!isFar && !crossesNode(figure, *subject, tailOf(place, target)))
+            addTail(box, place, target, card.ink);
         addHighlight(figure, std::string(subject->id.key()));
     }
     figure.marks.push_back(std::move(box));

@@ -30,6 +30,7 @@ struct CueCard {
     std::string reason = {};
     std::string rule = {};  // one line of pseudocode
     std::vector<Link> links = {};
+    bool keepsRunning = false;  // messages and tokens will travel while it is shown
 };
 
 // A figure of this size keeps so much of its bottom free, so that any sentence has a place.

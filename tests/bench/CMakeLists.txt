@@ -20,6 +20,9 @@ if(LOCKSTEP_BENCH)
   target_link_libraries(bench_growth PRIVATE
     lockstep_script lockstep_catalog lockstep_kernel lockstep_options)
 
+  add_executable(bench_cues cues_main.cpp growth_workloads.cpp table.cpp)
+  target_link_libraries(bench_cues PRIVATE lockstep_session lockstep_catalog lockstep_options)
+
   add_executable(bench_library ../cli/process.cpp library_main.cpp table.cpp)
   target_link_libraries(bench_library PRIVATE
     lockstep_api lockstep_catalog lockstep_ring lockstep_script lockstep_test_support)

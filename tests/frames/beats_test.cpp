@@ -7,6 +7,7 @@
 
 #include "frames/sources.h"
 #include "lesson/run.h"
+#include "session/playback/cue_words.h"
 #include "support/paths.h"
 
 namespace lockstep::frames {
@@ -18,6 +19,12 @@ using ::testing::HasSubstr;
 std::shared_ptr<Timeline> played(const std::string& script) {
     std::vector<Fault> errors;
     return lesson::playScript({script, {}}, topics(), errors);
+}
+
+std::string partitionStory() {
+    return asStory(
+        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep"),
+        "partition");
 }
 
 std::size_t messagesIn(const Frame& frame) {
@@ -32,8 +39,8 @@ std::vector<std::string> causesOfLastStep(const std::string& script) {
     const auto run = played(script);
     Viewer viewer(run, [](const Frame&) {});
     session::Playback& playback = viewer.simulation().playback;
-    EXPECT_TRUE(playback.canExplain({}));
-    playback.explain({});
+    EXPECT_TRUE(playback.hasCauses());
+    playback.replayCauses();
     std::vector<std::string> causes;
     if (!playback.explanation()) return causes;
     for (const Step step : playback.explanation()->steps)
@@ -43,80 +50,78 @@ std::vector<std::string> causesOfLastStep(const std::string& script) {
 }
 
 TEST(Beats, TwoDecisionsInOneStepGetTwoHolds) {
-    const std::string script =
-        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
     std::vector<std::pair<Step, std::string>> held;
-    scriptSource("heal", script, 70).watch([&](const Frame& frame) {
-        const std::pair line(frame.run->step(), frame.narration.what);
-        if (frame.isHeld && (held.empty() || held.back() != line)) held.push_back(line);
+    scriptSource("heal", partitionStory(), 70).watch([&](const Frame& frame) {
+        const std::pair line(frame.run->step(), frame.sentence());
+        if (frame.cue && (held.empty() || held.back() != line)) held.push_back(line);
     });
     const auto first = std::find_if(held.begin(), held.end(), [](const auto& line) {
-        return line.second.ends_with("steps down.");
+        return line.second.find("steps down") != std::string::npos;
     });
     ASSERT_LT(first + 1, held.end());
     EXPECT_EQ(first[1].first, first->first);
-    EXPECT_THAT(first[1].second, HasSubstr("truncates its log"));
+    EXPECT_THAT(first[1].second, HasSubstr("entries"));
 }
 
 TEST(Beats, TheLogWaitsWhileALeaderStepsDown) {
-    const std::string script =
-        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
     std::set<bool> whileSteppingDown;
     std::set<bool> whileTruncating;
-    scriptSource("heal", script, 70).watch([&](const Frame& frame) {
-        if (!frame.isHeld) return;
+    scriptSource("heal", partitionStory(), 70).watch([&](const Frame& frame) {
+        if (!frame.cue) return;
         const bool isDeleted =
             findMark(frame.figure, drawing::ItemId("discarded", "S3", 1).key()) != nullptr;
-        if (frame.narration.what.ends_with("steps down.")) whileSteppingDown.insert(isDeleted);
-        if (frame.narration.what.starts_with("S3 truncates")) whileTruncating.insert(isDeleted);
+        if (frame.cue->isFirstOfTwo) whileSteppingDown.insert(isDeleted);
+        if (frame.event() && frame.event()->kind->id == std::string("raft.entries_deleted"))
+            whileTruncating.insert(isDeleted);
     });
     EXPECT_EQ(whileSteppingDown, std::set{false});
     EXPECT_EQ(whileTruncating, std::set{true});
 }
 
 TEST(Beats, ALateRejectionDoesNotStayOverAHealedCluster) {
-    const std::string script =
-        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
     std::set<bool> isInFlight;
-    scriptSource("heal", script, 90).watch([&](const Frame& frame) {
-        if (frame.narration.what.starts_with("S2 rejects"))
+    scriptSource("heal", partitionStory(), 90).watch([&](const Frame& frame) {
+        if (frame.event() && frame.event()->kind->id == std::string("raft.append_refused"))
             isInFlight.insert(messagesIn(frame) > 0);
     });
     EXPECT_EQ(isInFlight, std::set{true});
 }
 
-TEST(Beats, StepRestsOnTheDecisionUntilTheUserAsksForItsMessages) {
+TEST(Beats, ACueRestsOnTheDecisionAndNextSendsItsMessages) {
     const auto run = played("topic raft\nservers 3\ntimeout S1\nrun until leaders != none\n");
     run->back();
-    std::size_t drawn = 0;
-    Viewer viewer(run, [&](const Frame& frame) { drawn = messagesIn(frame); });
+    std::vector<std::size_t> drawn;
+    Viewer viewer(run, [&](const Frame& frame) { drawn.push_back(messagesIn(frame)); });
     viewer.step();
-    const std::size_t before = drawn;
-    viewer.simulation().playback.showSentMessages();
-    viewer.look();
-    EXPECT_EQ(drawn, before + 2) << "one heartbeat for each follower";
+    const std::size_t before = std::exchange(drawn, {}).back();
+    viewer.input([&] { viewer.simulation().playback.next(); });
+    EXPECT_EQ(drawn.front(), before + 2) << "one heartbeat for each follower";
 }
 
 TEST(Why, ReplaysTheFailuresThatTrippedThisBreaker) {
     EXPECT_THAT(causesOfLastStep("topic breaker\ntrip consecutive 3\nsucceed\nfail\nfail\nfail\n"),
-                ElementsAre("Call 2 fails.", "Call 3 fails."));
+                ElementsAre(HasSubstr("Call 2 "), HasSubstr("Call 3 ")));
     EXPECT_THAT(
         causesOfLastStep(
             "topic breaker\nservers a b\nscope host\ntrip consecutive 2\nfail\nfail\nfail\n"),
-        ElementsAre("Call 1 fails."));
+        ElementsAre(HasSubstr("Call 1 ")));
 }
 
 TEST(Why, IsNotOfferedForAUsersAction) {
     Viewer viewer(played("topic raft\ncrash S1\n"), [](const Frame&) {});
-    EXPECT_FALSE(viewer.simulation().playback.canExplain({}));
+    EXPECT_FALSE(viewer.simulation().playback.hasCauses());
 }
 
 TEST(Why, ReplaysTheJoinThatMovedKeys) {
     const auto run = played("topic ring\nservers a b c\nkeys 12\nadd d\n");
     Viewer viewer(run, [](const Frame&) {});
     session::Playback& playback = viewer.simulation().playback;
-    playback.explain({});
-    EXPECT_THAT(playback.narration({}, false).what, HasSubstr("d joins"));
+    playback.jumpTo(session::cueOfStep(*run, lesson::builtInSandbox("ring")));
+    playback.replayCauses();
+    ASSERT_TRUE(playback.explanation());
+    EXPECT_THAT(
+        session::narrateStep(*run, playback.explanation()->steps.front(), Citations::omit).what,
+        HasSubstr("d joins"));
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ bool lists(const lesson::Sandbox::Line& line, const Event& event) {
 
 bool hasRunBefore(const lesson::Sandbox::Rule& rule, const Event& told, const Events& step) {
     for (const Event& event : step) {
-        if (&event == &told) break;
+        if (event.kind == told.kind) break;
         const auto isRun = [&](const lesson::Sandbox::Line& line) { return lists(line, event); };
         if (std::any_of(rule.lines.begin(), rule.lines.end(), isRun)) return true;
     }
@@ -50,11 +50,11 @@ bool hasRunBefore(const lesson::Sandbox::Rule& rule, const Event& told, const Ev
 // The panel may join several rules of the code, or continue one under another title. But it must
 // not show one rule in place of another that it lists.
 void checkRuleAgainstCode(const Frame& frame, Findings& findings) {
-    const Event* event = frame.narration.event;
+    const Event* event = frame.event();
     const auto& shown = frame.rule.lines;
     const auto lit =
         std::find_if(shown.begin(), shown.end(), [](auto& line) { return line.isHighlighted; });
-    if (!event || event->sentence.flaw || frame.narration.later || lit == shown.end()) return;
+    if (!event || event->sentence.flaw || lit == shown.end()) return;
     const auto& rules = lesson::builtInSandbox(frame.run->topic().info().id).rules;
     const lesson::Sandbox::Rule& rule = rules[frame.rule.index];
     const auto tellsEvent = [&](const lesson::Sandbox::Line& line) {
@@ -67,10 +67,10 @@ void checkRuleAgainstCode(const Frame& frame, Findings& findings) {
     const auto other = std::find_if(rules.begin(), rules.end(), [&](const auto& one) {
         return placeOfLink(one.code.name) == ran;
     });
-    const Events& step = frame.narration.events ? *frame.narration.events : frame.run->events();
+    const Events& step = frame.run->eventsAt(frame.cue->eventStep);
     if (other == rules.end() || hasRunBefore(*other, *event, step)) return;
     findings.push_back({Check::rule, fmt::format("“{}” is shown, but the code of “{}” said “{}”",
-                                                 rule.title, other->title, frame.narration.what)});
+                                                 rule.title, other->title, frame.sentence())});
 }
 
 }  // namespace lockstep::frames

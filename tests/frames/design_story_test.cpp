@@ -25,17 +25,19 @@ std::shared_ptr<Timeline> designRun(const std::string& script) {
 
 Sentences designSituations(const std::string& script) {
     const auto run = designRun(script);
-    session::Story story(*run);
+    session::CueTable cues(*run);
     Sentences ids;
     for (Step step = 1; step <= run->stepCount(); ++step)
-        if (const auto situation = story.beginningAt(step)) ids.push_back(situation->spec->id.name);
+        if (const auto situation = cues.situationBeginningAt(step))
+            ids.push_back(situation->spec->id.name);
     return ids;
 }
 
 Sentences causesOfLatestFailure(const std::string& script) {
     const auto run = designRun(script);
     Sentences sentences;
-    for (const Step step : session::causesOfFailure(*run, {}, nullptr).chain.steps)
+    session::CueTable cues(*run);
+    for (const Step step : session::causesOfFailure(*run, {}, cues).chain.steps)
         sentences.push_back(session::narrateStep(*run, step, Citations::omit).what);
     return sentences;
 }
@@ -111,14 +113,14 @@ TEST(FailureCauses, IncludeEachActionThatTheOutageNeeded) {
     EXPECT_THAT(designSituations(script), Contains("outage"));
 }
 
-TEST(DesignSituations, StayInTheHeadlineWhenTheUserScrubs) {
+TEST(DesignSituations, AreToldAfterAJumpButNotAfterAStep) {
     session::Simulation simulation(topics());
     ASSERT_EQ(simulation.sandbox.openTopic(*topics().find("design")), "");
     constexpr Step routineStep = 1000;
-    simulation.playback.scrubTo(routineStep);
-    EXPECT_EQ(simulation.playback.narration({}, false).what, "The database is the bottleneck.");
+    simulation.run.goTo(routineStep);
+    EXPECT_THAT(simulation.playback.cue()->sentence, HasSubstr("bottleneck"));
     ASSERT_TRUE(simulation.run.step());
-    EXPECT_FALSE(simulation.playback.narration({}, false).situation);
+    EXPECT_FALSE(simulation.playback.cue()->situation);
 }
 
 TEST(FailureCauses, DoNotBlameAnActionThatMadeNoDifference) {
@@ -130,28 +132,33 @@ TEST(FailureCauses, DoNotBlameAnActionThatMadeNoDifference) {
                 Not(Contains(HasSubstr("times as long"))));
 }
 
-TEST(FailureCauses, AreReplayedFromTheHeadlineOfAMetastableFailure) {
+TEST(FailureCauses, AreReplayedFromTheCueOfAMetastableFailure) {
     session::Simulation simulation(topics());
     ASSERT_EQ(simulation.sandbox.openTopic(*topics().find("design")), "");
     ASSERT_EQ(simulation.sandbox.openScenario(
                   lesson::findScenario("design", "a-lost-cache-server").index),
               "");
     session::Playback& playback = simulation.playback;
-    EXPECT_FALSE(playback.canExplain({}));
-    simulation.run.goTo(simulation.sandbox.outline()->moments[2].step);
-    ASSERT_TRUE(playback.canExplain({}));
-    playback.explain({});
+    EXPECT_FALSE(playback.hasCauses());
+    const auto cues = simulation.run.cues().between(0, simulation.run.timeline().stepCount());
+    const auto metastable = std::ranges::find_if(cues, [](const session::Cue& cue) {
+        return cue.situation && cue.situation->spec->id.name == "metastable";
+    });
+    ASSERT_NE(metastable, cues.end()) << cueTableText(cues);
+    playback.jumpTo(*metastable);
+    ASSERT_TRUE(playback.hasCauses());
+    playback.replayCauses();
     Sentences told;
-    for (int tick = 0; tick < 300 && playback.isAnimating(); ++tick) {
-        told.push_back(playback.narration({}, false).what);
+    for (int tick = 0; tick < 600 && playback.isAnimating(); ++tick) {
+        if (playback.cue()) told.push_back(playback.cue()->sentence);
         playback.tick(0.25);
     }
     EXPECT_EQ(told.front(), "mem2 crashes.");
     EXPECT_THAT(told, Contains(HasSubstr("Misses arrive faster")));
-    EXPECT_THAT(playback.narration({}, false).what, HasSubstr("fails"));
+    EXPECT_THAT(playback.cue()->sentence, HasSubstr("fails"));
 
     simulation.run.goTo(simulation.run.timeline().step() + 100);
-    playback.explain({});
+    playback.replayCauses();
     EXPECT_TRUE(playback.explanation());
 }
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "figures/view.h"
-#include "session/playback/narration.h"
+#include "session/playback/cue.h"
 #include "session/sandbox/current_rule.h"
 
 namespace lockstep::frames {
@@ -19,20 +19,33 @@ struct Frame {
     Time time{};         // on the simulated clock
     figures::View view = {};
     drawing::Figure figure = {};  // the last one that the front end was told to build
-    session::Narration narration = {};
+    std::optional<session::Cue> cue = {};
     session::RuleView rule = {};
-    bool offersWhy = false;
-    bool isHeld = false;    // playback has stopped the clock for a decision
-    bool isAtRest = false;  // nothing is playing or moving
+    bool isAtRest = false;  // nothing in the picture moves
     bool isAsking = false;
-    bool beginsMilestone = false;  // the headline is a milestone, told for the first time
-    // Only in such a frame. It is missing if the story leaves this milestone off the timeline.
-    std::optional<std::string> timelineLabel = {};
-    std::optional<std::string> storyLabel = {};  // of the key moment or situation at that step
-    bool marksMilestone = false;  // the timeline shows this step's milestone as reached
-    std::optional<std::string> slideText = {};  // in a video, what is written beside the diagram
+
+    bool isOnStage = false;     // the presenter speaks, so the figure has the callout
+    bool followsInput = false;  // the user has done something since the last frame
+    const char* screen = "";
+    bool isPhone = false;
+    double pixelsPerUnit = 1;
+
+    // The rest is known only in a cue's first frame.
+    bool beginsCue = false;
+    bool offersCauses = false;
+    std::vector<std::pair<Step, std::string>> timelineLabels = {};
+
+    std::optional<std::string> slideText = {};  // in a video, all that it says
     std::optional<drawing::Figure> page = {};   // of a saved figure: all of its frames, as exported
     mutable bool hasCollision = false;  // set by the check, so that the next frame follows sooner
+
+    std::string sentence() const { return cue ? cue->plainSentence() : ""; }
+    // The event that the sentence tells. Null for a note, an answer or a violation.
+    const Event* event() const {
+        using Source = session::Cue::Source;
+        return cue && cue->event && cue->source <= Source::situation ? &*cue->event : nullptr;
+    }
+    bool tellsThisStep() const { return cue && cue->eventStep == run->step(); }
 };
 
 enum class Check : std::uint8_t {
@@ -45,7 +58,17 @@ enum class Check : std::uint8_t {
     beat,
     clock,
     answer,
-    geometry
+    geometry,
+    // The stage's limits.
+    voice,
+    length,
+    distance,
+    reading,
+    motion,
+    cover,
+    callout,
+    layout,
+    effect
 };
 const char* nameOf(Check check);
 
@@ -55,7 +78,7 @@ struct Finding {
 };
 using Findings = std::vector<Finding>;
 
-// The narration, the rule and "Why?".
+// The sentence, the rule and "Why?".
 void checkWords(const Frame& frame, Findings& findings);
 void checkRuleAgainstCode(const Frame& frame, Findings& findings);
 void checkRuleText(const Frame& frame, Findings& findings);

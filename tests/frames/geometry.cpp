@@ -5,12 +5,14 @@
 
 #include <algorithm>
 #include <cmath>
-
+#include <set>
 #include <utility>
+
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
+#include "figures/cue_card.h"
 
 namespace lockstep::frames {
 namespace {
@@ -48,6 +50,7 @@ Scene sceneOf(const drawing::Figure& figure) {
     std::size_t order = 0;
     for (const std::size_t index : paintingOrder(figure)) {
         const Mark& mark = figure.marks[index];
+        if (mark.id.kind() == figures::cueCardId) continue;
         for (const Part& part : mark.parts) {
             if (part.style.opacity < faintest) continue;
             Painted painted{&mark, &part, moved(boundsOf(part), mark.place), ++order};
@@ -212,6 +215,31 @@ std::vector<std::string> collisionsIn(const drawing::Figure& figure) {
     return found;
 }
 
+std::optional<Rect> calloutIn(const drawing::Figure& figure) {
+    const Mark* box = findMark(figure, drawing::ItemId(figures::cueCardId, "box").key());
+    if (!box) return std::nullopt;
+    return moved(boundsOf(*box->find("box")), box->place);
+}
+
+// It may lie within a background, such as the inside of a ring or a chart.
+std::vector<std::string> coveredByCallout(const drawing::Figure& figure) {
+    const std::optional<Rect> callout = calloutIn(figure);
+    std::set<std::string> covered;
+    if (!callout) return {};
+    for (const Mark& mark : figure.marks) {
+        if (mark.id.kind() == figures::cueCardId) continue;
+        for (const Part& part : mark.parts) {
+            const Painted one{&mark, &part, moved(boundsOf(part), mark.place), 0};
+            if (part.style.opacity < faintest || (!part.style.fill && !part.style.stroke) ||
+                !overlap(one.rect, grown(*callout, -graze)))
+                continue;
+            if (std::holds_alternative<drawing::Text>(part.shape) || enters(one, *callout))
+                covered.insert(mark.id.key());
+        }
+    }
+    return {covered.begin(), covered.end()};
+}
+
 void GeometryWatch::check(const Frame& frame, Findings& findings) {
     if (frame.page) {
         for (std::string& collision : collisionsIn(*frame.page))
@@ -231,16 +259,20 @@ void GeometryWatch::check(const Frame& frame, Findings& findings) {
         if (slides)
             for (std::string& faint : faintTextBetween(shown_, shown))
                 findings.push_back({Check::geometry, std::move(faint)});
-        collisions_ = collisionsIn(shown);
+        collisions_.clear();
+        for (std::string& collision : collisionsIn(shown))
+            collisions_.push_back({Check::geometry, std::move(collision)});
+        for (const std::string& item : coveredByCallout(shown))
+            collisions_.push_back({Check::cover, "the callout covers " + item});
         shown_ = std::move(shown);
     }
     std::map<std::string, double> current;
-    for (const std::string& collision : collisions_) {
-        const auto known = since_.find(collision);
+    for (const Finding& collision : collisions_) {
+        const auto known = since_.find(collision.text);
         const double since = known == since_.end() ? frame.seconds : known->second;
         if (frame.isAtRest || frame.seconds - since > maxMovingSeconds)
-            findings.push_back({Check::geometry, collision});
-        current.emplace(collision, since);
+            findings.push_back(collision);
+        current.emplace(collision.text, since);
     }
     since_ = std::move(current);
     frame.hasCollision = !since_.empty();

@@ -16,6 +16,10 @@ namespace lockstep::frames {
 // under another token, links that coincide, chips without text, and tags far from their owners.
 std::vector<std::string> collisionsIn(const drawing::Figure& figure);
 
+// The box of the stage's callout, and the marks of a still figure that are under it.
+std::optional<drawing::Rect> calloutIn(const drawing::Figure& figure);
+std::vector<std::string> coveredByCallout(const drawing::Figure& figure);
+
 // Takes the frames of one source in order.
 class GeometryWatch {
 public:
@@ -24,8 +28,8 @@ public:
 private:
     std::map<std::string, double> since_;  // when each current collision was first seen
     JumpWatch jumps_;
-    drawing::Figure shown_;                // in the previous frame
-    std::vector<std::string> collisions_;  // of that figure
+    drawing::Figure shown_;  // in the previous frame
+    Findings collisions_;    // of that figure
     double seconds_ = 0;
 };
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // audit_frames FOLDER [FILE or TOPIC...] prints each fault, and saves its picture in FOLDER.
+// A name that ends with a slash selects built-in sources: "scenario/raft/" or "actions/".
 #include <filesystem>
 #include <iostream>
+#include <map>
 #include <span>
 
 #include "base/precondition.h"
@@ -17,8 +19,15 @@ Sources sourcesNamed(std::span<char* const> names) {
         const Sources own = everythingOf(topic);
         sources.insert(sources.end(), own.begin(), own.end());
     };
-    for (const std::string name : names)
-        topics().find(name) ? addTopic(name) : sources.push_back(fileSource(name));
+    for (const std::string name : names) {
+        if (name.ends_with('/')) {
+            for (const std::string& topic : topicIds())
+                for (Source& source : everythingOf(topic))
+                    if ((source.name + '/').starts_with(name)) sources.push_back(std::move(source));
+        } else {
+            topics().find(name) ? addTopic(name) : sources.push_back(fileSource(name));
+        }
+    }
     for (const auto& topic : topics().topics())
         if (names.empty()) addTopic(topic->info().id);
     return sources;
@@ -28,16 +37,20 @@ int run(const std::filesystem::path& folder, std::span<char* const> names) {
     std::filesystem::create_directories(folder);
     std::size_t faults = 0;
     std::size_t frames = 0;
+    std::map<Check, std::size_t> counts;
 
     for (const Source& source : sourcesNamed(names)) {
         frames += audit(source, [&](const Frame* frame, const Finding& finding) {
             const std::filesystem::path picture = folder / (std::to_string(++faults) + ".svg");
+            ++counts[finding.check];
             std::cout << describe(source, frame, finding);
             if (frame && !io::writeFile(picture.string(), pictureOf(*frame)))
                 std::cout << " [" << picture.string() << ']';
             std::cout << '\n' << std::flush;
         });
     }
+    for (const auto& [check, count] : counts)
+        std::cout << nameOf(check) << ": " << count << '\n';
     std::cout << "Frames checked: " << frames << ". Faults: " << faults << ".\n";
     return faults == 0 ? 0 : 1;
 }

@@ -110,11 +110,11 @@ void checkIdentities(const Frame& frame, Findings& findings) {
             findings.push_back({Check::identity, mark.id.key() + " is in two places"});
     }
     checkSharedPlaces(frame, findings);
-    const session::Narration& line = frame.narration;
-    const auto subject = line.event ? subjectOf(*line.event) : std::nullopt;
+    const auto subject = frame.event() ? subjectOf(*frame.event()) : std::nullopt;
     if (!subject || subject->value.kind != Field::Kind::number || !frame.topic->timeStep ||
-        line.step != frame.run->step() || line.breaksPromise)
+        !frame.tellsThisStep())
         return;
+    const session::Cue& line = *frame.cue;
     // The sentence must call the token that moves by the number on it.
     const drawing::ItemId token =
         frame.topic->timeStep(frame.run->events(), frame.run->world()).token;
@@ -133,14 +133,16 @@ void checkIdentities(const Frame& frame, Findings& findings) {
         isSameObject = isSameObject || (same && *same == subject->value);
     }
     if (movesOther && !isSameObject) return;
-    if ((' ' + line.what + ' ').find(fmt::format(" {} ", *number)) == std::string::npos &&
-        line.what.find(fmt::format(" {}.", *number)) == std::string::npos)
+    if ((' ' + line.sentence + ' ').find(fmt::format(" {} ", *number)) == std::string::npos &&
+        line.sentence.find(fmt::format(" {}.", *number)) == std::string::npos)
         findings.push_back(
-            {Check::identity, fmt::format("“{}” moves the token {}", line.what, *label)});
+            {Check::identity, fmt::format("“{}” moves the token {}", line.sentence, *label)});
 }
 
 void checkHold(const Frame& frame, Findings& findings) {
-    if (!frame.isHeld) return;
+    if (!frame.cue || !frame.cue->isBeforeSending || !frame.isAtRest ||
+        frame.cue->time != frame.run->time())
+        return;
     for (const Mark& mark : frame.figure.marks) {
         if (mark.id.kind() == "packet" && mark.id.number() > frame.run->before().messagesSent()) {
             findings.push_back(
@@ -172,9 +174,6 @@ void checkArrival(const Frame& frame, Findings& findings) {
     if (timing.cues.empty() ||
         step->age >= *std::min_element(timing.cues.begin(), timing.cues.end()))
         return;
-    if (frame.marksMilestone)
-        findings.push_back(
-            {Check::beat, "the timeline has reached a milestone before the picture"});
     const Events none;
     Moment earlier = frame.run->moment();
     earlier.after = earlier.before;
@@ -231,15 +230,16 @@ void checkAnswers(const Frame& frame, Findings& findings) {
             if (std::count(hidden.begin(), hidden.end(), fact) > 0)
                 report(fmt::format("{} reveals {}", mark.id.key(), fact));
     }
-    if (frame.narration.event) report("“" + frame.narration.what + "” is shown");
-    if (frame.offersWhy) report("“Why?” is offered");
+    if (frame.cue) report("“" + frame.sentence() + "” is shown");
 }
 
 }  // namespace
 
 const char* nameOf(Check check) {
-    constexpr const char* names[] = {"sentence", "subject", "rule",  "cause",  "number",
-                                     "identity", "beat",    "clock", "answer", "geometry"};
+    constexpr const char* names[] = {"sentence", "subject", "rule",     "cause",   "number",
+                                     "identity", "beat",    "clock",    "answer",  "geometry",
+                                     "voice",    "length",  "distance", "reading", "motion",
+                                     "cover",    "callout", "layout",   "effect"};
     return names[static_cast<std::size_t>(check)];
 }
 

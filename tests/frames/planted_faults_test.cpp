@@ -8,7 +8,7 @@
 
 #include "frames/sources.h"
 #include "lesson/sandbox.h"
-#include "session/playback/situation.h"
+#include "session/playback/cue_words.h"
 #include "support/paths.h"
 
 namespace lockstep::frames {
@@ -16,6 +16,8 @@ namespace {
 
 using ::testing::Contains;
 using Plant = std::function<void(Frame&)>;
+
+const std::string anElection = "topic raft\nservers 5\nseed 23\nrun 400 ms\n";
 
 std::string reportedRun(const std::string& name) {
     return testing::readFile(testing::sourceFolder() / "tests/frames/runs" / (name + ".lockstep"));
@@ -44,18 +46,23 @@ std::set<Check> failuresWith(const std::string& script, const Plant& plant,
 }
 
 bool tells(const Frame& frame, std::string_view eventId) {
-    return frame.narration.event && frame.narration.event->kind->id == eventId;
+    return frame.event() && frame.event()->kind->id == eventId;
 }
 
-// The first line about such an event stays on screen for the rest of the run.
+// The first sentence about such an event stays for the rest of the run, and claims each picture.
 Plant keepingLine(const char* eventId) {
-    return [eventId, kept = std::optional<session::Narration>()](Frame& frame) mutable {
-        if (!kept && tells(frame, eventId)) {
-            kept = frame.narration;
-            kept->events = std::make_shared<const Events>(Events{*kept->event});
-            kept->event = kept->events->data();
+    return [eventId, kept = std::optional<session::Cue>()](Frame& frame) mutable {
+        const Events& events = frame.run->events();
+        const auto event = std::ranges::find(events, std::string_view(eventId),
+                                             [](const Event& one) { return one.kind->id; });
+        if (!kept && event != events.end()) {
+            kept = session::cueOfEvent(*event, events, frame.run->world(),
+                                       lesson::builtInSandbox(frame.topic->topic));
+            kept->eventStep = frame.run->step();
         }
-        if (kept && kept->step <= frame.run->step()) frame.narration = *kept;
+        if (!kept || kept->eventStep >= frame.run->step() || !frame.cue) return;
+        frame.cue = kept;
+        std::tie(frame.cue->step, frame.cue->time) = std::pair(frame.run->step(), frame.time);
         frame.rule = {};
     };
 }
@@ -75,26 +82,36 @@ TEST(PlantedFaults, TheBreakerIsClosedUnderAnOpenBreaker) {
 }
 
 TEST(PlantedFaults, ASituationStaysAfterItHasEnded) {
-    std::optional<session::Narration> kept;
+    std::optional<session::Cue> kept;
     const auto keepsSituation = [&](Frame& frame) {
-        if (!kept && frame.narration.situation) {
-            kept = frame.narration;
-            kept->event = &kept->situation->event;
-        }
-        if (kept && kept->step <= frame.run->step()) frame.narration = *kept;
+        if (!kept && frame.cue && frame.cue->situation) kept = frame.cue;
+        if (kept && kept->step <= frame.run->step()) frame.cue = kept;
     };
     EXPECT_THAT(failuresWith("topic raft\ncrash S1\n", keepsSituation), Contains(Check::sentence));
 }
 
+TEST(PlantedFaults, ANoteKeepsRunningAfterItsConditionFails) {
+    const auto neverEnds = [](Frame& frame) {
+        if (frame.cue) frame.cue->options.condition = "leaders = none";
+    };
+    EXPECT_THAT(
+        failuresWith("topic raft\nnote \"Nobody leads.\"\nrun 400 ms\nnote \"Still.\"", neverEnds),
+        Contains(Check::sentence));
+}
+
 TEST(PlantedFaults, TheHighestScoreStaysWhileTheScoresChange) {
-    EXPECT_THAT(failuresWith(reportedRun("balance-weights"), keepingLine("balance.picked")),
-                Contains(Check::sentence));
+    std::optional<session::Cue> kept;
+    const auto keepsPick = [&](Frame& frame) {
+        if (!kept && tells(frame, "balance.picked")) kept = frame.cue;
+        if (kept) frame.cue = kept;
+    };
+    EXPECT_THAT(failuresWith(reportedRun("balance-weights"), keepsPick), Contains(Check::sentence));
 }
 
 TEST(PlantedFaults, TheBreakerOpensBeforeThePictureShowsIt) {
     const auto tellsEarly = [](Frame& frame) {
-        frame.narration = session::narrate(*frame.run);
-        frame.narration.step = frame.run->step();
+        frame.cue = session::cueOfStep(*frame.run, lesson::builtInSandbox("breaker"));
+        frame.cue->time = frame.time;
     };
     EXPECT_THAT(failuresWith(reportedRun("breaker-outage"), tellsEarly), Contains(Check::sentence));
 }
@@ -132,14 +149,18 @@ TEST(PlantedFaults, AnAcceptorsRowIsLitByAStepThatIsNotTold) {
 
 TEST(PlantedFaults, TheTimelineNamesAnotherServer) {
     const auto mislabel = [](Frame& frame) {
-        if (frame.timelineLabel) frame.timelineLabel = "S1 truncates log";
+        for (auto& [step, label] : frame.timelineLabels)
+            if (step <= frame.run->step()) label = "S1 truncates log";
     };
-    EXPECT_THAT(failuresWith(firstScenario("raft"), mislabel), Contains(Check::subject));
+    EXPECT_THAT(failuresWith(anElection, mislabel), Contains(Check::subject));
 }
 
-TEST(PlantedFaults, TheTimelineIsAheadOfThePicture) {
-    const auto hurry = [](Frame& frame) { frame.marksMilestone = true; };
-    EXPECT_THAT(failuresWith(firstScenario("breaker"), hurry), Contains(Check::beat));
+TEST(PlantedFaults, TheTimelineNamesAFutureEvent) {
+    const auto hurry = [](Frame& frame) {
+        for (auto& [step, label] : frame.timelineLabels)
+            if (step > frame.run->step()) label = "S3 elected";
+    };
+    EXPECT_THAT(failuresWith(anElection, hurry), Contains(Check::beat));
 }
 
 TEST(PlantedFaults, ANodeShowsAResultThatIsStillOnItsWay) {
@@ -167,7 +188,7 @@ TEST(PlantedFaults, AStationsLabelsAreAheadOfItsTokens) {
 
 TEST(PlantedFaults, TheRuleForAHigherTermIsShownForAnEqualOne) {
     const auto showHigherTerm = [](Frame& frame) {
-        if (!tells(frame, "raft.stepped_down") || !frame.narration.event->find("leader")) return;
+        if (!tells(frame, "raft.stepped_down") || !frame.event()->find("leader")) return;
         const auto& rules = lesson::builtInSandbox("raft").rules;
         const auto rule = std::find_if(rules.begin(), rules.end(), [](const auto& one) {
             return one.code.name == "raft/election#adopt-term";
@@ -214,13 +235,13 @@ TEST(PlantedFaults, TheRulesPanelNamesAnotherMessageOrWinnerOrTime) {
     EXPECT_FALSE(ruleTextFindings(firstScenario("balance"), [](session::RuleView& rule) {
                      rule.lines = {{"fewest open", false, true, "a = 3, c = 2 → a"}};
                  }).empty());
-    EXPECT_FALSE(ruleTextFindings(firstScenario("raft"), [](session::RuleView& rule) {
+    EXPECT_FALSE(ruleTextFindings(anElection, [](session::RuleView& rule) {
                      rule.heading = "S1 is running this rule";
                  }).empty());
 }
 
 TEST(PlantedFaults, WhyIsOfferedWithoutACause) {
-    EXPECT_THAT(failuresWith(firstScenario("raft"), [](Frame& frame) { frame.offersWhy = true; }),
+    EXPECT_THAT(failuresWith(anElection, [](Frame& frame) { frame.offersCauses = true; }),
                 Contains(Check::cause));
 }
 
@@ -229,7 +250,7 @@ TEST(PlantedFaults, TheTallyCountsAVoteThatIsStillTraveling) {
         for (drawing::Mark& mark : frame.figure.marks)
             if (mark.id.key() == "votes/S3") mark.flight = drawing::Flight();
     };
-    EXPECT_THAT(failuresWith(firstScenario("raft"), setInFlight), Contains(Check::number));
+    EXPECT_THAT(failuresWith(anElection, setInFlight), Contains(Check::number));
 }
 
 TEST(PlantedFaults, ACardWithARequestSaysThatNoneIsOpen) {
@@ -253,7 +274,8 @@ TEST(PlantedFaults, ARequestIsInTwoPlaces) {
 
 TEST(PlantedFaults, TheSentenceAndTheTokenHaveDifferentNumbers) {
     const auto rename = [](Frame& frame) {
-        if (tells(frame, "balance.picked")) frame.narration.what = "Request 9999 goes to S1.";
+        frame.cue = session::cueOfStep(*frame.run, lesson::builtInSandbox("system"));
+        if (tells(frame, "balance.picked")) frame.cue->sentence = "Request 9999 goes to S1.";
     };
     EXPECT_THAT(failuresWith(firstScenario("system"), rename), Contains(Check::identity));
 }
@@ -275,10 +297,9 @@ TEST(PlantedFaults, TheTallyAnswersAnOpenQuestion) {
     const auto ask = [](Frame& frame) {
         frame.isAsking = true;
         frame.view.hiddenFacts = {"SERVER.votes"};
-        frame.narration = {};
-        frame.offersWhy = false;
+        frame.cue.reset();
     };
-    EXPECT_THAT(failuresWith(firstScenario("raft"), ask), Contains(Check::answer));
+    EXPECT_THAT(failuresWith(anElection, ask), Contains(Check::answer));
 }
 
 }  // namespace

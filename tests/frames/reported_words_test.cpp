@@ -9,7 +9,7 @@
 #include "frames/sources.h"
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
-#include "session/playback/milestone_text.h"
+#include "session/playback/cue_words.h"
 #include "support/paths.h"
 
 namespace lockstep::frames {
@@ -31,7 +31,7 @@ std::string scenario(const std::string& topic, const std::string& id) {
 
 // Everything that a frame says, with a bar around each label.
 std::string wordsOf(const Frame& frame) {
-    std::string words = '|' + frame.narration.what + '|' + frame.narration.why + '|';
+    std::string words = '|' + frame.sentence() + '|' + (frame.cue ? frame.cue->reason : "") + '|';
     for (const drawing::Mark& mark : frame.figure.marks)
         for (const drawing::Part& part : mark.parts)
             if (const auto* text = std::get_if<drawing::Text>(&part.shape))
@@ -54,13 +54,16 @@ std::set<std::string> screensOf(const std::string& script, double seconds,
 }
 
 // The screen at the end of a script.
-std::string lastScreenOf(const std::string& script, std::vector<std::string> panels = {}) {
+std::string lastScreenOf(const std::string& script, const std::vector<std::string>& panels = {}) {
     std::vector<Fault> errors;
     const auto run = lesson::playScript({script, {}}, topics(), errors);
     if (!run) return errors.front().message;
     std::string words;
     Viewer viewer(run, [&](const Frame& frame) { words = wordsOf(frame); });
-    viewer.setPanels(std::move(panels));
+    viewer.setPanels(panels);
+    // The step's own sentence, whatever the run's cues are.
+    viewer.simulation().playback.jumpTo(
+        session::cueOfStep(*run, lesson::builtInSandbox(run->topic().info().id)));
     viewer.look();
     return words;
 }
@@ -107,7 +110,7 @@ TEST(ReportedWords, NoResultChangesADisabledOrForcedBreaker) {
 
 TEST(ReportedWords, AThrottleIsNotABreaker) {
     EXPECT_THAT(screensOf("topic breaker\nthrottle 2\nsucceed\nfail\n", 6),
-                AllOf(somewhere("approaches the throttle"), nowhere("approaches the breaker")));
+                AllOf(somewhere("|Throttle|"), nowhere("|Breaker|"), nowhere("the breaker")));
 }
 
 TEST(ReportedWords, ASlowProbeReopensTheBreaker) {
@@ -194,12 +197,14 @@ deliver prepare P2->A3
 }
 
 TEST(ReportedWords, APhaseIsNotCalledSentBeforeItsMessagesLeave) {
-    std::set<std::string> held;
-    scriptSource("phases", "topic paxos\npropose P1 x", 3).watch([&](const Frame& frame) {
-        if (frame.run->step() == 1 && frame.view.state.instant.isBeforeSending)
-            held.insert(wordsOf(frame));
-    });
-    EXPECT_THAT(held, AllOf(somewhere("|Send 1.P1|"), nowhere("|Sent")));
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript({"topic paxos\npropose P1 x", {}}, topics(), errors);
+    std::string words;
+    Viewer viewer(run, [&](const Frame& frame) { words = wordsOf(frame); });
+    session::Cue decision = session::cueOfStep(*run, lesson::builtInSandbox("paxos"));
+    decision.isBeforeSending = true;
+    viewer.input([&] { viewer.simulation().playback.jumpTo(decision); });
+    EXPECT_THAT(words, AllOf(HasSubstr("|Send 1.P1|"), Not(HasSubstr("|Sent"))));
 }
 
 TEST(ReportedWords, ADependencyThatHasNeverRespondedIsNotCalledHealthy) {
@@ -303,10 +308,10 @@ TEST(ReportedWords, AnOutbidMultiPaxosLeaderIsStale) {
 }
 
 TEST(ReportedWords, ALeaderThatRemovesItselfIsSeenToStepDown) {
-    EXPECT_THAT(screensOf("topic raft\nservers 3\ngiven S1 role=leader term=1 log=1 "
-                          "commit=1\ngiven S2 log=1\ngiven S3 log=1\nremove S1",
-                          30),
-                somewhere("|S1 steps down.|"));
+    const std::string script =
+        "topic raft\nservers 3\ngiven S1 role=leader term=1 log=1 commit=1\ngiven S2 log=1\n"
+        "given S3 log=1\nremove S1\nrun 100 ms";
+    EXPECT_THAT(screensOf(asStory(script, "remove"), 30), somewhere("|S1 steps down"));
 }
 
 TEST(ReportedWords, TheRulesOfARingAreNotShownForModN) {

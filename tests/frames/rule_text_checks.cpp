@@ -24,10 +24,8 @@ bool namesMessage(std::string title, const std::string& kind) {
 
 // "Any server receives Accepted(b, v)" must not be lit by the arrival of a Promise.
 void checkReceivedMessage(const Frame& frame, Findings& findings) {
-    const Event* event = frame.narration.event;
-    if (!event || event->cause == 0 || frame.narration.later ||
-        frame.narration.step != frame.run->step())
-        return;
+    const Event* event = frame.event();
+    if (!event || event->cause == 0 || !frame.tellsThisStep()) return;
     std::string arrived;
     frame.run->before().visitMessages([&](const MessageView& message) {
         if (message.id == event->cause) arrived = message.kind;
@@ -74,9 +72,7 @@ void checkRuleText(const Frame& frame, Findings& findings) {
     if (lit == lines.end()) return;
     checkReceivedMessage(frame, findings);
     checkWinner(*lit, findings);
-    const session::Narration& last =
-        frame.narration.later ? *frame.narration.later : frame.narration;
-    if (mentions(frame.rule.heading, "is running") && last.step != frame.run->step())
+    if (mentions(frame.rule.heading, "is running") && !frame.tellsThisStep())
         findings.push_back({Check::rule, "“" + frame.rule.heading + "” stays after its step"});
 }
 

@@ -13,7 +13,6 @@
 #include "script/text.h"
 #include "session/playback/failure_causes.h"
 #include "session/playback/milestone_text.h"
-#include "session/playback/sentence_truth.h"
 #include "session/playback/situation.h"
 
 namespace lockstep::frames {
@@ -25,7 +24,7 @@ const lesson::Sandbox& contentOf(const Frame& frame) {
 
 // The world's facts, except where the picture shows another value.
 bool holdsInPicture(const script::Expression& condition, const Frame& frame,
-                    const session::Situation* situation = nullptr) {
+                    const session::Situation* situation) {
     return condition.holds([&](const Glob& glob, const FactSink& sink) {
         const auto asDrawn = [&](std::string_view name, const Value& value) {
             const auto isDrawn = [&](const drawing::Claim& claim) {
@@ -35,68 +34,67 @@ bool holdsInPicture(const script::Expression& condition, const Frame& frame,
             const auto drawn = std::find_if(claims.begin(), claims.end(), isDrawn);
             sink(name, drawn == claims.end() ? value : Value(drawn->value));
         };
-        const AnyWorld& world = frame.run->world();
-        situation ? situation->visitFacts(world, glob, asDrawn) : world.visitFacts(glob, asDrawn);
+        situation ? situation->visitFacts(frame.run->world(), glob, asDrawn)
+                  : frame.run->visitFacts(glob, asDrawn);
     });
 }
 
-bool hasDeclaredCondition(const Event& event, const Frame& frame) {
-    for (const lesson::Sandbox::Truth& entry : contentOf(frame).sentences) {
-        for (const lesson::Reference& id : entry.events)
-            if (id.name == event.kind->id && (entry.field.empty() || event.find(entry.field)))
-                return !entry.condition.name.empty();
-    }
-    return false;
+// Such as "S1 steps down" after "S1 becomes the leader".
+bool isReplaced(const Event& event, const Frame& frame) {
+    const auto subject = subjectOf(event);
+    bool found = false;
+    const auto visit = [&](Step, const AnyWorld&, const AnyWorld&, const Events& events) {
+        for (const Event& later : events) {
+            const auto other = subjectOf(later);
+            found =
+                found || (later.kind != event.kind && later.kind->weight == Weight::milestone &&
+                          other && other->name == subject->name && other->value == subject->value);
+        }
+    };
+    if (subject && frame.cue->eventStep < frame.run->step())
+        frame.run->visitSteps(frame.cue->eventStep + 1, frame.run->step(), visit);
+    return found;
 }
 
-// A step has not happened for the viewer until its motion has shown one of its events.
-Step lastShownStep(const Frame& frame) {
+// Empty if the sentence is true of the picture.
+std::string whyFalse(const Frame& frame) {
+    const session::Cue& cue = *frame.cue;
     const Timeline& run = *frame.run;
-    const figures::MovingStep* moving = frame.view.state.animation.find(run.step());
-    if (!moving) return run.step();
-    const figures::StepTiming timing = frame.topic->timeStep(run.events(), run.world());
-    const auto isShown = [&](double cue) {
-        return moving->age >= (moving->isSlow ? cue : timing.fastCue);
-    };
-    const bool hasHappened =
-        timing.cues.empty() || std::any_of(timing.cues.begin(), timing.cues.end(), isShown);
-    return hasHappened ? run.step() : run.step() - 1;
+    const session::Situation* situation = cue.situation.get();
+    const bool isSteady = situation ? situation->lasts() : !cue.options.condition.empty();
+    if (!isSteady && (cue.step != run.step() || cue.time != frame.time))
+        return "stays after its picture";
+    if (frame.view.state.animation.find(cue.eventStep) || cue.eventStep > run.step())
+        return "is shown before the picture shows it";
+    std::string pattern = cue.options.condition;
+    if (situation) {
+        pattern = (isSteady ? situation->spec->lasts : situation->spec->begins).name;
+        if (const std::string now = situation->headline(run.world()); now != cue.plainSentence())
+            return "should say “" + now + "” by now";
+    } else if (const Event* event = frame.event()) {
+        const lesson::Sandbox::Wording& wording = session::wordingOf(*event, contentOf(frame));
+        pattern = wording.condition.name;
+        if (wording.sends && frame.view.state.instant.isBeforeSending && !cue.isFirstOfTwo)
+            return "is shown before its messages leave";
+        if (pattern.empty() && frame.beginsCue && isReplaced(*event, frame))
+            return "stays after a later event about its subject";
+    }
+    if (pattern.empty()) return {};
+    session::Condition condition;
+    if (std::vector<Fault> errors; cue.event) {
+        condition = session::fillCondition(pattern, *cue.event, run.setup());
+    } else if (auto read = script::readExpression(pattern, 1, errors)) {
+        condition = std::make_shared<const script::Expression>(std::move(*read));
+    }
+    if (!condition) return "has a condition that cannot be read";
+    return holdsInPicture(*condition, frame, situation)
+               ? ""
+               : "is shown although this is false: " + condition->text();
 }
 
-void checkSentence(const session::Narration& line, const Frame& frame, Findings& findings) {
-    if (!line.event || line.breaksPromise) return;
-    const Timeline& run = *frame.run;
-    const auto report = [&](const std::string& why) {
-        findings.push_back({Check::sentence, fmt::format("“{}” {}", line.what, why)});
-    };
-    if (const session::Situation* situation = line.situation.get()) {
-        if (situation->condition && !holdsInPicture(*situation->condition, frame, situation))
-            report("is shown although this is false: " + situation->condition->text());
-        if (!situation->lasts() && situation->step != run.step()) report("stays after its step");
-        if (lastShownStep(frame) < situation->step) report("is shown before the picture shows it");
-        return;
-    }
-    const session::SentenceTruth truth(*line.event, run.setup());
-    if (!truth.condition && hasDeclaredCondition(*line.event, frame))
-        report("has a condition that cannot be read");
-    if (truth.condition && !holdsInPicture(*truth.condition, frame))
-        report("is shown although this is false: " + truth.condition->text());
-    if (truth.sends && line.step == run.step() && frame.view.state.instant.isBeforeSending &&
-        line.event != run.events().data())
-        report("is shown before its messages leave");
-    if (truth.lasts || line.step == run.step()) return;
-    if (!line.why.empty() && !line.later) report("keeps its explanation after its step");
-    const std::string plain =
-        session::rewordedSentence(*line.event, {}, run.setup(), session::SentenceTime::afterward);
-    if (!plain.empty() && plain != line.what) report("keeps its reason after its step");
-    if (line.what.find(" because ") != std::string::npos && !truth.condition)
-        report("gives a reason after its step, without a condition for it");
-    bool isReplaced = false;
-    if (const Step last = lastShownStep(frame); last > line.step)
-        run.visitSteps(line.step + 1, last, [&](Step, auto&, auto&, const Events& events) {
-            isReplaced = isReplaced || session::isSuperseded(*line.event, events);
-        });
-    if (isReplaced) report("stays after a later event about its subject");
+void checkSentence(const Frame& frame, Findings& findings) {
+    if (const std::string why = frame.cue ? whyFalse(frame) : ""; !why.empty())
+        findings.push_back({Check::sentence, fmt::format("“{}” {}", frame.sentence(), why)});
 }
 
 bool glows(const drawing::Mark& mark) {
@@ -110,15 +108,14 @@ void checkSubject(const Frame& frame, Findings& findings) {
     std::set<std::string> lit;
     for (const drawing::Mark& mark : frame.figure.marks)
         if (glows(mark)) lit.emplace(mark.id.name());
-    const session::Narration& line =
-        frame.narration.later ? *frame.narration.later : frame.narration;
-    if (lit.empty() || line.breaksPromise || frame.isAsking) return;
+    if (lit.empty() || !frame.isOnStage) return;
     const std::string names = text::join({lit.begin(), lit.end()}, ", ");
-    if (line.step != frame.run->step()) {
-        findings.push_back({Check::subject, names + " is lit by a step that no line tells"});
+    if (!frame.tellsThisStep()) {
+        findings.push_back({Check::subject, names + " is lit by a step that no sentence tells"});
         return;
     }
-    const auto subject = line.event ? subjectOf(*line.event) : std::nullopt;
+    const Event* event = frame.event();
+    const auto subject = event ? subjectOf(*event) : std::nullopt;
     if (!subject) return;
     const Setup& setup = frame.run->setup();
     const std::string name = toText(subject->value, setup);
@@ -127,29 +124,27 @@ void checkSubject(const Frame& frame, Findings& findings) {
         return mark.role == drawing::Role::node && mark.id.name() == name && !mark.lit;
     };
     const bool isLit =
-        lit.contains(name) || (line.event->atServer && lit.contains(setup.name(line.event->where)));
+        lit.contains(name) || (event->atServer && lit.contains(setup.name(event->where)));
     if (!isLit && std::any_of(frame.figure.marks.begin(), frame.figure.marks.end(), isNode))
-        findings.push_back(
-            {Check::subject, fmt::format("“{}” is shown while {} is lit", line.what, names)});
+        findings.push_back({Check::subject,
+                            fmt::format("“{}” is shown while {} is lit", frame.sentence(), names)});
 }
 
 // At rest, a sentence that names a server must name one of those that the picture singles out.
 void checkNamedServer(const Frame& frame, Findings& findings) {
-    const session::Narration& line = frame.narration;
-    if (!line.event || line.later || line.breaksPromise || line.step != frame.run->step() ||
-        !frame.view.state.animation.steps.empty())
+    if (!frame.event() || !frame.tellsThisStep() || !frame.view.state.animation.steps.empty())
         return;
-    const Field* server = line.event->find("server");
+    const Field* server = frame.event()->find("server");
     if (!server || server->kind != Field::Kind::server) return;
     const std::string name = toText(*server, frame.run->setup());
     const drawing::Mark* named = findMark(frame.figure, drawing::ItemId("server", name).key());
     if (!named || named->lit) return;
     for (const drawing::Mark& mark : frame.figure.marks) {
         if (mark.id.kind() != "server" || !mark.lit ||
-            line.what.find(mark.id.name()) != std::string::npos)
+            frame.sentence().find(mark.id.name()) != std::string::npos)
             continue;
         findings.push_back({Check::subject, fmt::format("“{}” is shown while the picture picks {}",
-                                                        line.what, mark.id.name())});
+                                                        frame.sentence(), mark.id.name())});
         return;
     }
 }
@@ -179,40 +174,40 @@ void checkRule(const Frame& frame, Findings& findings) {
                 hasRun = hasRun || (line.text == lit->text &&
                                     runsLine(event, line, before, frame.run->topic().info()));
     };
-    for (const session::Narration* line : {&frame.narration, frame.narration.later.get()})
-        if (line && line->step > 0) frame.run->visitSteps(line->step, line->step, visit);
+    if (const Step step = frame.cue ? frame.cue->eventStep : 0; step > 0)
+        frame.run->visitSteps(step, step, visit);
     if (!hasRun) {
         findings.push_back(
             {Check::rule, fmt::format("“{}: {}” did not run in “{}”", frame.rule.title, lit->text,
-                                      frame.narration.what)});
+                                      frame.sentence())});
     }
 }
 
-// "Why?" must then replay the steps before a request's failure, or give the failure's own reason.
-bool explainsFailedRequest(const session::Narration& line, const Timeline& run) {
-    if (!session::isAboutFailures(line, run)) return false;
-    const std::vector<Step> steps = session::causesOfFailure(run, {}, nullptr).chain.steps;
+// The replay must then show the steps before a request's failure, or give the failure's own reason.
+bool explainsFailedRequest(const session::Cue& cue, const Timeline& run) {
+    if (!session::isAboutFailures(cue, run)) return false;
+    session::CueTable cues(run);
+    const std::vector<Step> steps = session::causesOfFailure(run, {}, cues).chain.steps;
     return steps.size() > 1 ||
            !session::narrateStep(run, steps.back(), Citations::omit).why.empty();
 }
 
 void checkCauses(const Frame& frame, Findings& findings) {
     constexpr std::int64_t maxCountedCauses = 50;
-    const session::Narration& line = frame.narration;
-    const Timeline& run = *frame.run;
-    if (!line.event || line.step != run.step() || line.step == 0 || line.breaksPromise ||
-        !frame.beginsMilestone)
+    if (!frame.beginsCue || !frame.event() || frame.event()->kind->weight != Weight::milestone)
         return;
+    const session::Cue& line = *frame.cue;
+    const Timeline& run = *frame.run;
     const auto report = [&](const std::string& why) {
-        findings.push_back(
-            {Check::cause, fmt::format("“{}” ({}) {}", line.what, line.event->kind->id, why)});
+        findings.push_back({Check::cause, fmt::format("“{}” ({}) {}", frame.sentence(),
+                                                      line.event->kind->id, why)});
     };
     const std::vector<CauseRule> rules = session::causeRulesOf(run.topic().info());
-    const CausalChain chain = causesOf(run, line.step, rules);
+    const CausalChain chain = causesOf(run, line.eventStep, rules);
     const CauseRule* rule = findCauseRule(rules, *line.event);
-    if (frame.offersWhy && chain.isEmpty() && !explainsFailedRequest(line, run))
-        report("offers “Why?”, but has no cause to replay");
-    if (chain.isEmpty() && !rule && StepTrace(run, line.step).at(line.step).isByClock)
+    if (frame.offersCauses && chain.isEmpty() && !explainsFailedRequest(line, run))
+        report("offers to replay its causes, but has none");
+    if (chain.isEmpty() && !rule && StepTrace(run, line.eventStep).at(line.eventStep).isByClock)
         report("has no cause, and is not declared to come from a timer or from chance");
     const Field* count = rule ? line.event->find(rule->countField) : nullptr;
     if (!count || count->value > maxCountedCauses || !run.setup().scenario.givens.empty()) return;
@@ -224,22 +219,23 @@ void checkCauses(const Frame& frame, Findings& findings) {
     if (found < count->value) report(fmt::format("has only {} of its causes", found));
 }
 
-void checkTimelineLabel(const Frame& frame, Findings& findings) {
-    const Event* milestone = session::milestoneEvent(frame.run->events());
-    if (!frame.timelineLabel || !milestone || frame.narration.breaksPromise) return;
-    const std::string wanted = frame.storyLabel.value_or(
-        session::milestoneText(*milestone, frame.run->setup(), contentOf(frame)).label);
-    if (*frame.timelineLabel != wanted && *frame.timelineLabel != session::violationLabel) {
-        findings.push_back(
-            {Check::subject, fmt::format("the timeline says “{}” under “{}”", *frame.timelineLabel,
-                                         frame.narration.what)});
+void checkTimelineLabels(const Frame& frame, Findings& findings) {
+    for (const auto& [step, label] : frame.timelineLabels) {
+        if (step > frame.run->step() && !label.empty())
+            findings.push_back({Check::beat, "the timeline says “" + label + "” ahead of the run"});
+        if (!frame.event() || frame.cue->source == session::Cue::Source::step ||
+            frame.cue->isFirstOfTwo || step != frame.cue->eventStep)
+            continue;
+        if (!label.empty() && !frame.cue->label.empty() && label != frame.cue->label)
+            findings.push_back({Check::subject, fmt::format("the timeline says “{}” under “{}”",
+                                                            label, frame.sentence())});
     }
 }
 
 // The other checks read the narration, so a video must not say anything else.
 void checkSlideText(const Frame& frame, Findings& findings) {
     if (!frame.slideText || frame.run->step() == 0) return;
-    const std::string narration = frame.narration.what + ' ' + frame.narration.why;
+    const std::string narration = frame.sentence();
     for (const std::string_view line : script::linesOf(*frame.slideText)) {
         if (narration.find(line) == std::string::npos)
             findings.push_back({Check::sentence, fmt::format("“{}” stays in the video", line)});
@@ -249,12 +245,11 @@ void checkSlideText(const Frame& frame, Findings& findings) {
 }  // namespace
 
 void checkWords(const Frame& frame, Findings& findings) {
-    checkSentence(frame.narration, frame, findings);
-    if (frame.narration.later) checkSentence(*frame.narration.later, frame, findings);
+    checkSentence(frame, findings);
     checkSlideText(frame, findings);
     checkSubject(frame, findings);
     checkNamedServer(frame, findings);
-    checkTimelineLabel(frame, findings);
+    checkTimelineLabels(frame, findings);
     checkRule(frame, findings);
     checkCauses(frame, findings);
 }

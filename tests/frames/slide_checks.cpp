@@ -21,11 +21,6 @@ namespace {
 // Long enough for the pause at a milestone, and short enough that a slide does not seem stuck.
 constexpr double longestUnseenSeconds = 4;
 
-const figures::FigureCatalog& slideDiagrams() {
-    static const figures::FigureCatalog catalog = figures::allFigures();
-    return catalog;
-}
-
 struct Drawable {
     Drawable(const std::string& words, const std::string& drawn)
         : inTitle("\\b(" + words + ")\\b", std::regex::icase),
@@ -155,7 +150,7 @@ std::vector<drawing::Mark> plainPicture(session::Simulation& simulation, const l
     lesson::View page = stop.view;
     page.emphasis = {};
     figures::View view{size, false};
-    view.state.instant = simulation.playback.instant(page);
+    view.state.instant = simulation.playback.instant();
     view.state.instant.isNarrated = false;
     view.state.animation = simulation.playback.animation();
     session::applyLessonView(view, page, run.topic().info());
@@ -192,11 +187,11 @@ std::vector<std::string> undrawnSubjects(const lesson::Lesson& lecture) {
     std::vector<Fault> errors;
     const std::vector<lesson::Stop> stops = lesson::stopsOf(lecture, topics(), errors);
     std::vector<slides::Slide> deck = slides::slidesOf(stops);
-    slides::Renderer renderer(slideDiagrams(), {.size = drawing::slideSize, .isSlide = true});
+    slides::Renderer renderer(allDiagrams(), {.size = drawing::slideSize, .isSlide = true});
     renderer.prepare(deck);
     deck = renderer.arrange(std::move(deck), {});
 
-    const slides::FigureComposer compose = builder::slideComposer(slideDiagrams());
+    const slides::FigureComposer compose = builder::slideComposer(allDiagrams());
     std::vector<std::string> faults;
     for (std::size_t i = 0; i < deck.size(); ++i) {
         const slides::Slide& slide = deck[i];
@@ -221,19 +216,15 @@ std::vector<std::string> undrawnSubjects(const lesson::Lesson& lecture) {
 std::vector<std::string> unseenStretches(const lesson::Lesson& lecture, Cuts cuts) {
     std::vector<Fault> errors;
     session::Simulation simulation{topics()};
+    simulation.presenter.useFigures(allDiagrams());
     session::PresentationController player(
         simulation, session::lessonPresentation(lecture, topics(), errors), [] { return true; });
-    slides::LiveDeck deck(player, simulation, slideDiagrams(), {});
+    slides::LiveDeck deck(player, simulation, allDiagrams(), {});
     deck.layOut({.screen = drawing::slideSize});
     if (cuts == Cuts::disabled) player.cutsTo = {};
 
     std::vector<std::string> faults;
     while (const lesson::Stop* next = player.next()) {
-        if (next->run) {
-            const figures::TopicFigures& topic = diagramsOf(*next->run);
-            simulation.playback.setTopicSpeed(topic.pace);
-            simulation.playback.setStepTimer(topic.timeStep, topic.followsClock);
-        }
         player.forward();
         deck.layOut({.screen = drawing::slideSize});
         const double seconds =

@@ -14,7 +14,9 @@
 #include "builder/document_file.h"
 #include "builder/gallery.h"
 #include "frames/geometry.h"
+#include "frames/scenario_checks.h"
 #include "frames/slide_checks.h"
+#include "frames/stage_checks.h"
 #include "io/read_file.h"
 #include "kernel/offers.h"
 #include "kernel/random.h"
@@ -24,7 +26,7 @@
 #include "lesson/sandbox.h"
 #include "script/text.h"
 #include "session/diagram/reflow.h"
-#include "session/playback/story.h"
+#include "session/playback/cue_words.h"
 #include "session/study/skill_book.h"
 #include "slides/way.h"
 
@@ -57,8 +59,6 @@ std::string watchLesson(const lesson::Lesson& lesson, const FrameSink& sink) {
     for (const lesson::Stop& stop : stops) {
         const lesson::Stop* from = std::exchange(previous, &stop);
         if (!stop.run || !showsDiagram(stop.view.layout) || stop.view.findings) continue;
-        const drawing::Size size{figures::lessonDiagramPixels.width / figures::screenScale,
-                                 figures::lessonDiagramPixels.height / figures::screenScale};
         const bool plays = from && from->run == stop.run && from->at.branch == stop.at.branch;
         for (const bool isOnTheWay : {true, false}) {
             if (isOnTheWay && (!plays || from->at.step >= stop.at.step)) continue;
@@ -67,8 +67,7 @@ std::string watchLesson(const lesson::Lesson& lesson, const FrameSink& sink) {
             // As in PageScreens and slideOnTheWay(), callouts appear when the run has arrived.
             if (isOnTheWay) view.emphasis.callouts.clear();
             Viewer viewer(stop.run, sink, view);
-            viewer.setSize(size);
-            isOnTheWay ? viewer.playTo(stop.at.step) : viewer.look();
+            isOnTheWay ? viewer.playTo(stop.at) : viewer.look();
         }
     }
     if (!errors.empty()) return firstError(errors);
@@ -94,8 +93,8 @@ std::string watchFigure(const std::string& text, const FrameSink& sink) {
                 std::count(document->panels.begin(), document->panels.end(), panel.name) > 0)
                 frame.view.panels.push_back(panel.name);
         frame.figure = buildFigure(*frame.topic, run.moment(), frame.view);
-        if (!shown.caption) frame.narration = session::narrate(run, Citations::omit);
-        frame.narration.step = run.step();
+        if (!shown.caption)
+            frame.cue = session::cueOfStep(run, lesson::builtInSandbox(frame.topic->topic));
         frame.page = page;
         sink(frame);
     }
@@ -116,15 +115,12 @@ std::string watchVideo(const std::string& script, Step steps, const FrameSink& s
     const std::vector<slides::Slide> all =
         slides::slidesOf(run, slides::stepsOf(*run, slides::Each::milestone, start, end), end);
     Frame frame{.run = run.get(), .topic = &diagramsOf(*run)};
-    const session::Pace pace{.speed = frame.topic->pace,
-                             .timeStep = frame.topic->timeStep,
-                             .followsClock = frame.topic->followsClock,
-                             .story = std::make_shared<session::Story>(*run)};
+    const session::Pace pace{.speed = frame.topic->pace, .timeStep = frame.topic->timeStep};
     for (std::size_t next = 1; next < all.size(); ++next) {
         session::Reflow reflow;
-        for (const slides::Passage& passage :
-             wayBetween(all[next - 1], all[next], pace, samplesPerSecond)) {
-            const slides::Slide slide = slideOf(passage, all[next - 1], all[next]);
+        for (const slides::Passage& passage : wayBetween(
+                 all[next - 1], all[next], pace, samplesPerSecond, frame.topic->followsClock)) {
+            const slides::Slide slide = slideOf(passage, all[next]);
             frame.time = passage.at.time;
             frame.view.caption = false;
             frame.view.collectsClaims = true;
@@ -132,8 +128,9 @@ std::string watchVideo(const std::string& script, Step steps, const FrameSink& s
             const drawing::Figure shown =
                 std::exchange(frame.figure, buildFigure(*frame.topic, run->moment(), frame.view));
             if (pace.timeStep) reflow.apply(frame.figure, shown, passage.animation);
-            frame.narration = passage.caption;
-            frame.slideText = slides::plainText(slide.blocks);
+            frame.cue = passage.cue.sentence.empty() ? std::nullopt : std::optional(passage.cue);
+            frame.slideText =
+                slide.cue ? slide.cue->plainSentence() : slides::plainText(slide.blocks);
             sink(frame);
             frame.seconds += passage.seconds;
         }
@@ -191,10 +188,11 @@ std::string watchRandomRun(const std::string& topic, std::uint64_t seed, const F
     }
     if (!run) return firstError(errors);
     Viewer viewer(run, sink);
-    viewer.setSize(random.below(2) == 0 ? drawing::Size{900, 440} : drawing::Size{420, 380});
+    viewer.setScreen(allScreens[seed % allScreens.size()]);
+    viewer.simulation().playback.play();
     for (int count = 0; count < actions; ++count) {
-        if (const auto action = randomAction(*run, random)) viewer.simulation().run.act(*action);
-        viewer.look();
+        if (const auto action = randomAction(*run, random))
+            viewer.input([&] { viewer.simulation().run.act(*action); });
         viewer.play(static_cast<double>(1 + random.below(maxSecondsBetween)));
     }
     return {};
@@ -209,19 +207,19 @@ std::string withoutDigits(std::string text) {
 }  // namespace
 
 Source scriptSource(std::string name, std::string script, double seconds,
-                    std::vector<std::string> panels, drawing::Size size) {
-    return {std::move(name), [script = std::move(script), seconds, size,
+                    std::vector<std::string> panels, const Screen& screen) {
+    return {std::move(name), [script = std::move(script), seconds, screen,
                               panels = std::move(panels)](const FrameSink& sink) {
                 std::vector<Fault> errors;
                 const auto run = lesson::playScript({script, {}}, topics(), errors);
                 if (!run) return firstError(errors);
                 run->seek(0);
                 Viewer viewer(run, sink);
+                viewer.setScreen(screen);
                 viewer.setPanels(panels);
-                viewer.setSize(size);
-                viewer.play(seconds);
-                viewer.simulation().run.goToStart();
-                viewer.look();
+                // Play stops on the last note.
+                if (const double left = viewer.play(seconds); left > 0) viewer.play(left);
+                viewer.input([&] { viewer.simulation().run.goToStart(); });
                 for (int count = 0; count < steppedSteps && viewer.simulation().run.canStep();
                      ++count)
                     viewer.step();
@@ -229,37 +227,34 @@ Source scriptSource(std::string name, std::string script, double seconds,
             }};
 }
 
-Sources scenariosOf(const std::string& topic, double seconds) {
-    Sources sources;
-    for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios)
-        sources.push_back(
-            scriptSource("scenario/" + topic + '/' + scenario.id, scenario.script.text, seconds));
-    return sources;
-}
-
-Sources sizedScenariosOf(const std::string& topic, double seconds) {
-    const std::pair<const char*, drawing::Size> sizes[] = {{"laptop", laptopSize},
-                                                           {"small", {610, 440}},
-                                                           {"phone", {350, 400}},
-                                                           {"slide", {433, 371}}};
-    Sources sources;
-    for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios)
-        for (const auto& [name, size] : sizes)
-            sources.push_back(
-                scriptSource(fmt::format("scenario/{}/{}/{}", topic, scenario.id, name),
-                             scenario.script.text, seconds, {}, size));
-    return sources;
-}
-
 Source storySource(const std::string& topic, const lesson::Sandbox& content, std::size_t scenario,
-                   drawing::Size size) {
-    return {fmt::format("story/{}/{}/{}", topic, content.scenarios[scenario].id, size.width),
-            [topic, &content, scenario, size](const FrameSink& sink) {
+                   const Screen& screen, double seconds) {
+    return {fmt::format("scenario/{}/{}/{}", topic, content.scenarios[scenario].id, screen.name),
+            [topic, &content, scenario, screen, seconds](const FrameSink& sink) {
                 Viewer viewer(topic, content, scenario, sink);
-                viewer.setSize(size);
-                viewer.play(content.scenarios[scenario].result.empty() ? 0 : longestStorySeconds);
+                viewer.setScreen(screen);
+                viewer.look();
+                viewer.play(seconds);
                 return std::string();
             }};
+}
+
+Source actionsSource(const std::string& topic, const lesson::Sandbox& content,
+                     std::size_t scenario) {
+    return {fmt::format("actions/{}/{}", topic, content.scenarios[scenario].id),
+            [topic, &content, scenario](const FrameSink&) {
+                return text::join(unansweredActions(topic, content, scenario), "\n");
+            },
+            Check::effect};
+}
+
+Sources sampledScenariosOf(const std::string& topic, double seconds) {
+    const lesson::Sandbox& content = lesson::builtInSandbox(topic);
+    Sources sources{actionsSource(topic, content, 0)};
+    for (std::size_t i = 0; i < content.scenarios.size(); ++i)
+        sources.push_back(
+            storySource(topic, content, i, allScreens[i % allScreens.size()], seconds));
+    return sources;
 }
 
 Sources videosOf(const std::string& topic) {
@@ -276,9 +271,9 @@ Sources videosOf(const std::string& topic) {
 Sources randomRunsOf(const std::string& topic, std::uint64_t firstSeed, std::size_t count) {
     Sources sources;
     for (std::uint64_t seed = firstSeed; seed < firstSeed + count; ++seed) {
-        sources.push_back({fmt::format("random/{}/{}", topic, seed), [=](const FrameSink& sink) {
-                               return watchRandomRun(topic, seed, sink);
-                           }});
+        sources.push_back(
+            {fmt::format("random/{}/{}/{}", topic, seed, allScreens[seed % allScreens.size()].name),
+             [=](const FrameSink& sink) { return watchRandomRun(topic, seed, sink); }});
     }
     return sources;
 }
@@ -333,12 +328,18 @@ Sources problemsOf(const std::string& topic) {
 }
 
 Sources everythingOf(const std::string& topic) {
-    constexpr std::size_t randomRuns = 6;
-    Sources all = sizedScenariosOf(topic, scenarioSeconds);
+    constexpr std::size_t randomRuns = 2 * allScreens.size();
+    Sources all;
     const lesson::Sandbox& content = lesson::builtInSandbox(topic);
-    for (std::size_t i = 0; i < content.scenarios.size(); ++i)
-        for (const drawing::Size size : {laptopSize, phoneSize})
-            all.push_back(storySource(topic, content, i, size));
+    for (std::size_t i = 0; i < content.scenarios.size(); ++i) {
+        const lesson::Sandbox::Example& scenario = content.scenarios[i];
+        for (const Screen& screen : allScreens)
+            all.push_back(storySource(topic, content, i, screen));
+        all.push_back(actionsSource(topic, content, i));
+        // As a file, it has every panel that fits.
+        all.push_back(scriptSource("script/" + topic + '/' + scenario.id, scenario.script.text,
+                                   scenarioSeconds));
+    }
     for (const Sources& more : {randomRunsOf(topic, 1, randomRuns), videosOf(topic),
                                 lessonsOf(topic), figuresOf(topic), problemsOf(topic)})
         all.insert(all.end(), more.begin(), more.end());
@@ -361,24 +362,33 @@ Source fileSource(const std::string& path) {
             }};
 }
 
+std::string asStory(std::string script, const std::string& first) {
+    script.insert(script.find(first), "note \"The start.\" auto\n");
+    return script + "\nnote \"The end.\"\n";
+}
+
 std::size_t audit(const Source& source,
                   const std::function<void(const Frame*, const Finding&)>& report) {
     std::set<std::string> reported;
     GeometryWatch geometry;
+    StageWatch stage;
     std::size_t frames = 0;
     const std::string error = source.watch([&](const Frame& frame) {
         ++frames;
         Findings findings = checkFrame(frame);
         geometry.check(frame, findings);
+        stage.check(frame, findings);
         for (const Finding& finding : findings)
             if (reported.insert(withoutDigits(finding.text)).second) report(&frame, finding);
     });
-    if (!error.empty()) report(nullptr, {Check::sentence, error});
+    for (const std::string_view line : script::linesOf(error))
+        if (!line.empty() && reported.emplace(line).second)
+            report(nullptr, {source.errorCheck, std::string(line)});
     return frames;
 }
 
 std::string describe(const Source& source, const Frame* frame, const Finding& finding) {
-    if (!frame) return source.name + ": " + finding.text;
+    if (!frame) return fmt::format("{}: {}: {}", source.name, nameOf(finding.check), finding.text);
     return fmt::format("{}, {:.1f} s, step {}: {}: {}", source.name, frame->seconds,
                        frame->run->step(), nameOf(finding.check), finding.text);
 }

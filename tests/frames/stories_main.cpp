@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // tell_stories FOLDER TOPIC/sandbox.yaml [SCENARIO...] plays a sandbox file's scenarios. It prints
-// their narration and their problems, and saves pictures for a contact sheet in FOLDER.
+// their cues and their problems, and saves the picture of each in FOLDER.
 #include <fmt/format.h>
 
 #include <filesystem>
@@ -13,44 +13,27 @@
 #include "io/read_file.h"
 #include "lesson/sandbox_checker.h"
 #include "script/text.h"
-#include "session/playback/story.h"
+#include "session/playback/cue_table.h"
 
 namespace lockstep::frames {
 namespace {
 
 namespace fs = std::filesystem;
 
-// The pictures show the opening, each second of playback, each key moment and the result.
+void savePicture(const fs::path& path, const Frame& frame) {
+    if (io::writeFile(path.string(), pictureOf(frame))) fmt::print("Could not save a picture.\n");
+}
+
 void printStory(const fs::path& folder, const std::string& topic, const lesson::Sandbox& content,
                 std::size_t index) {
-    std::string said;
-    std::set<Step> pictured;
-    std::vector<std::string> pictures;
-    double nextSecond = 0;
-    Viewer viewer(topic, content, index, [&](const Frame& frame) {
-        const session::Narration& line = frame.narration;
-        const Step step = frame.run->step();
-        const bool isNew = std::exchange(said, line.what) != line.what;
-        if (isNew && !said.empty())
-            fmt::print("{:5.1f} s {:>5} {}{} | {}\n", frame.seconds, step,
-                       line.situation ? "* " : "", said, line.why);
-        if (frame.seconds < nextSecond && !frame.isAtRest && !(isNew && pictured.contains(step)))
-            return;
-        pictures.push_back(pictureOf(frame));
-        nextSecond = frame.seconds + 1;
-    });
     const std::string& id = content.scenarios[index].id;
-    fmt::print("\n== {}:", id);
-    for (const auto& moment : viewer.simulation().sandbox.outline()->moments) {
-        fmt::print(" [{} at step {}, {}]", moment.label, moment.step, toText(moment.time));
-        pictured.insert(moment.step);
-    }
-    fmt::print("\n");
-    viewer.play(longestStorySeconds);
-    int number = 0;
-    for (const std::string& picture : pictures)
-        if (io::writeFile((folder / fmt::format("{}-{:03}.svg", id, ++number)).string(), picture))
-            fmt::print("Could not save a picture.\n");
+    std::vector<session::Cue> cues;
+    storySource(topic, content, index, windowScreen).watch([&](const Frame& frame) {
+        if (!frame.beginsCue) return;
+        cues.push_back(*frame.cue);
+        savePicture(folder / fmt::format("{}-{:02}.svg", id, cues.size()), frame);
+    });
+    fmt::print("\n== {}\n{}", id, session::cueTableText(cues));
 }
 
 int tellStories(const fs::path& folder, const fs::path& path, const std::set<std::string>& ids) {
@@ -73,19 +56,20 @@ int tellStories(const fs::path& folder, const fs::path& path, const std::set<std
 
     fs::create_directories(folder);
     lesson::Faults ignored;
-    const lesson::Sandbox content = lesson::readSandbox(file.bytes, ignored);
+    lesson::replaceBuiltInSandbox(topic, lesson::readSandbox(file.bytes, ignored));
+    const lesson::Sandbox& content = lesson::builtInSandbox(topic);
     for (std::size_t i = 0; i < content.scenarios.size(); ++i) {
         if (!ids.empty() && !ids.contains(content.scenarios[i].id)) continue;
         printStory(folder, topic, content, i);
         for (const std::string& problem : problemsOfScenario(topic, content, i))
             report(problem);
-        for (const drawing::Size size : {laptopSize, phoneSize}) {
-            const Source story = storySource(topic, content, i, size);
+        Sources sources{actionsSource(topic, content, i)};
+        for (const Screen& screen : allScreens)
+            sources.push_back(storySource(topic, content, i, screen));
+        for (const Source& story : sources) {
             audit(story, [&](const Frame* frame, const Finding& finding) {
                 report(describe(story, frame, finding));
-                if (frame)
-                    (void)io::writeFile((folder / fmt::format("problem{}.svg", problems)).string(),
-                                        pictureOf(*frame));
+                if (frame) savePicture(folder / fmt::format("problem{}.svg", problems), *frame);
             });
         }
     }

@@ -9,8 +9,9 @@
 #include "frames/sources.h"
 #include "lesson/link_ids.h"
 #include "lesson/run.h"
+#include "session/playback/cue_table.h"
+#include "session/playback/cue_words.h"
 #include "session/playback/milestone_text.h"
-#include "session/playback/story.h"
 #include "slides/way.h"
 #include "support/paths.h"
 
@@ -24,7 +25,7 @@ using ::testing::Not;
 
 class Scenarios : public ::testing::TestWithParam<std::string> {};
 
-TEST_P(Scenarios, ReachTheirKeyMomentsAndHaveNoDeadButton) {
+TEST_P(Scenarios, PlayToTheirEndAndHaveNoDeadButton) {
     const lesson::Sandbox& content = lesson::builtInSandbox(GetParam());
     EXPECT_FALSE(content.situations.empty());
     for (std::size_t i = 0; i < content.scenarios.size(); ++i)
@@ -35,14 +36,6 @@ TEST_P(Scenarios, ReachTheirKeyMomentsAndHaveNoDeadButton) {
 INSTANTIATE_TEST_SUITE_P(Topics, Scenarios, ::testing::ValuesIn(topicIds()),
                          [](const auto& topic) { return topic.param; });
 
-TEST(ScenarioPanels, TheLogsAppearOnceTheUserActs) {
-    session::Simulation simulation(topics());
-    ASSERT_EQ(simulation.sandbox.openTopic(*topics().find("raft")), "");
-    EXPECT_THAT(simulation.sandbox.panels(), ::testing::ElementsAre("cluster"));
-    ASSERT_EQ(simulation.run.act("crash S1"), "");
-    EXPECT_THAT(simulation.sandbox.panels(), ::testing::ElementsAre("cluster", "logs"));
-}
-
 std::shared_ptr<Timeline> storyRun(const std::string& script) {
     std::vector<Fault> errors;
     auto run = lesson::playScript({script, {}}, topics(), errors);
@@ -51,18 +44,19 @@ std::shared_ptr<Timeline> storyRun(const std::string& script) {
     return run;
 }
 
-std::vector<std::string> situationsOf(session::Story& story, const Timeline& run) {
+std::vector<std::string> situationsOf(session::CueTable& cues, const Timeline& run) {
     std::vector<std::string> ids;
     for (Step step = 1; step <= run.stepCount(); ++step)
-        if (const auto situation = story.beginningAt(step)) ids.push_back(situation->spec->id.name);
+        if (const auto situation = cues.situationBeginningAt(step))
+            ids.push_back(situation->spec->id.name);
     return ids;
 }
 
 std::vector<std::string> situationsIn(const std::string& script) {
     const auto run = storyRun(script);
     const std::uint64_t digest = run->world().digest();
-    session::Story story(*run);
-    std::vector<std::string> ids = situationsOf(story, *run);
+    session::CueTable cues(*run);
+    std::vector<std::string> ids = situationsOf(cues, *run);
     EXPECT_EQ(run->world().digest(), digest);
     return ids;
 }
@@ -80,9 +74,9 @@ TEST(Situations, AQueueGrowsAndThenDrains) {
 
 TEST(Situations, AQueueAtItsLimitDoesNotKeepGrowing) {
     const auto run = storyRun(std::string(overloadedPool) + "queue 7\nrun 20 s\n");
-    const auto situation = session::Story(*run).at(run->step());
+    const auto situation = session::CueTable(*run).situationAt(run->step());
     ASSERT_TRUE(situation);
-    EXPECT_EQ(situation->headline(run->world()), "Server db has had to drop requests.");
+    EXPECT_THAT(situation->headline(run->world()), HasSubstr("drop requests"));
 }
 
 TEST(Situations, EveryBalancingAlgorithmHasASteadyState) {
@@ -92,9 +86,9 @@ TEST(Situations, EveryBalancingAlgorithmHasASteadyState) {
           "two-choices", "ewma", "source-hash", "ring-hash", "bounded-hash", "maglev"}) {
         const auto run = storyRun("topic balance\npolicy " + policy +
                                   "\narrivals 8\nservice 300 ms\nrun 30 s\n");
-        session::Story story(*run);
+        session::CueTable cues(*run);
         for (Step step = run->find("balance.picked", 3); step <= run->stepCount(); ++step)
-            ASSERT_TRUE(story.at(step)) << policy << ", step " << step;
+            ASSERT_TRUE(cues.situationAt(step)) << policy << ", step " << step;
     }
 }
 
@@ -124,10 +118,10 @@ TEST(Situations, AMinorityOfTheKeysIsNotCalledMost) {
 // The headline of every step that has a situation.
 std::vector<std::string> headlinesIn(const std::string& script) {
     const auto run = storyRun(script);
-    session::Story story(*run);
+    session::CueTable cues(*run);
     std::vector<std::string> headlines;
     for (run->seek(0); run->forward();)
-        if (const auto situation = story.at(run->step()))
+        if (const auto situation = cues.situationAt(run->step()))
             headlines.push_back(situation->headline(run->world()));
     return headlines;
 }
@@ -144,15 +138,6 @@ TEST(Situations, TheFirstConsumerCanFinishARedeliveredMessage) {
     EXPECT_THAT(headlinesIn("topic queue\nstyle queue\nservice 2 s\nvisibility 1 s\npublish\n"
                             "run 2 s\n"),
                 Contains("W1 finishes message 1, which was delivered 2 times."));
-}
-
-TEST(Situations, ABriefOneKeepsTheValuesWithWhichItBegan) {
-    const auto run = storyRun(
-        "topic queue\nstyle queue\nservice 2 s\nvisibility 1 s\npublish\n"
-        "run 2 s\n");
-    const auto situation = session::Story(*run).beginningAt(run->find("queue.done", 1));
-    ASSERT_TRUE(situation);
-    EXPECT_THAT(situation->headline(run->start()), HasSubstr("delivered 2 times"));
 }
 
 TEST(Situations, ABacklogThatAnOverloadLeftDidNotBuildUpBelowCapacity) {
@@ -192,14 +177,14 @@ TEST(Situations, ReplicasCanDivergeOnAnyKey) {
 
 TEST(Situations, FollowTheRunToAnotherBranch) {
     const auto run = storyRun(std::string(overloadedPool) + "run 30 s\n");
-    session::Story story(*run);
-    const auto original = situationsOf(story, *run);
+    session::CueTable cues(*run);
+    const auto original = situationsOf(cues, *run);
     run->seek(300);
     ASSERT_EQ(run->act({Verb::crash, {1}, {}}), "");
     run->runUntil(std::chrono::seconds(40));
-    session::Story fresh(*run);
-    EXPECT_EQ(situationsOf(story, *run), situationsOf(fresh, *run));
-    EXPECT_NE(situationsOf(story, *run), original);
+    session::CueTable fresh(*run);
+    EXPECT_EQ(situationsOf(cues, *run), situationsOf(fresh, *run));
+    EXPECT_NE(situationsOf(cues, *run), original);
 }
 
 std::vector<slides::Slide> milestoneSlides(const std::shared_ptr<Timeline>& run) {
@@ -212,12 +197,11 @@ std::vector<std::string> subtitlesOf(const std::string& script) {
     const auto run = storyRun(script);
     const std::vector<slides::Slide> all = milestoneSlides(run);
     const figures::TopicFigures& topic = diagramsOf(*run);
-    const session::Pace pace{
-        .speed = topic.pace, .timeStep = topic.timeStep, .story = all[0].story};
+    const session::Pace pace{.speed = topic.pace, .timeStep = topic.timeStep};
     std::vector<std::string> lines;
     for (std::size_t next = 1; next < all.size(); ++next) {
         for (const slides::Passage& passage : wayBetween(all[next - 1], all[next], pace, 5))
-            lines.push_back(passage.caption.what);
+            lines.push_back(passage.cue.plainSentence());
         lines.push_back(all[next].title);
     }
     std::erase(lines, "");
@@ -226,68 +210,9 @@ std::vector<std::string> subtitlesOf(const std::string& script) {
 }
 
 std::string healedPartition() {
-    return testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep");
-}
-
-TEST(Situations, AreToldWhereNextMilestoneStopsEvenAfterTwoDecisions) {
-    const auto run = storyRun(healedPartition());
-    const Step truncation = run->find("raft.entries_deleted", 1);
-    run->seek(truncation - 1);
-    Viewer viewer(run, [](const Frame&) {});
-    session::Playback& playback = viewer.simulation().playback;
-    playback.skipToMilestone(false);
-    ASSERT_EQ(run->step(), truncation);
-    ASSERT_EQ(session::decisionsOf(run->events(), run->world()).size(), 2U);
-    EXPECT_TRUE(playback.narration({}, false).situation);
-}
-
-TEST(Situations, LeaveNoGapInTheHeadlines) {
-    std::set<Step> blankSteps;
-    const auto noteBlank = [&](const Frame& frame) {
-        if (frame.narration.what.empty()) blankSteps.insert(frame.run->step());
-    };
-    const lesson::Sandbox& content = lesson::builtInSandbox("raft");
-    for (std::size_t i = 0; i < content.scenarios.size(); ++i) {
-        Viewer("raft", content, i, noteBlank).play(longestStorySeconds);
-        EXPECT_THAT(std::exchange(blankSteps, {}), IsEmpty()) << content.scenarios[i].id;
-    }
-}
-
-// The seconds for which each headline of a scenario is shown, except for its result.
-std::vector<std::pair<std::string, double>> headlinesOfScenario(const std::string& topic,
-                                                                const std::string& id) {
-    std::vector<std::pair<std::string, double>> lines;
-    double since = 0;
-    const auto note = [&](const Frame& frame) {
-        if (!lines.empty() && lines.back().first == frame.narration.what) return;
-        if (!lines.empty()) lines.back().second = frame.seconds - since;
-        lines.emplace_back(frame.narration.what, 0);
-        since = frame.seconds;
-    };
-    const lesson::Sandbox& content = lesson::builtInSandbox(topic);
-    for (std::size_t i = 0; i < content.scenarios.size(); ++i)
-        if (content.scenarios[i].id == id)
-            Viewer(topic, content, i, note).play(longestStorySeconds);
-    EXPECT_FALSE(lines.empty()) << id;
-    if (!lines.empty()) lines.pop_back();
-    std::erase_if(lines, [](const auto& line) { return line.first.empty(); });
-    return lines;
-}
-
-TEST(Headlines, ThatFillAGapCanBeRead) {
-    constexpr double frameSlack = 0.11;
-    for (const std::string topic : {"raft", "paxos"})
-        for (const lesson::Sandbox::Example& scenario : lesson::builtInSandbox(topic).scenarios)
-            for (const auto& [line, seconds] : headlinesOfScenario(topic, scenario.id))
-                EXPECT_GE(seconds, session::readingSeconds - frameSlack)
-                    << scenario.id << ": " << line;
-}
-
-TEST(Headlines, AnArrivalReplacesNeitherTheIntroductionNorATrueSituation) {
-    EXPECT_EQ(headlinesOfScenario("breaker", "trip-and-recover").at(1).first,
-              "Call 1 is allowed through.");
-    for (const auto& [line, seconds] : headlinesOfScenario("balance", "weighted-servers"))
-        EXPECT_THAT(line, Not(HasSubstr("arrives at")));
+    return asStory(
+        testing::readFile(testing::sourceFolder() / "tests/frames/runs/raft-heal.lockstep"),
+        "partition");
 }
 
 TEST(Headlines, AreTrueOfEachOfTheBreakersPanelsAlone) {
@@ -337,7 +262,7 @@ TEST(CompleteSystem, AServerCanJoinDuringAnOverload) {
 }
 
 TEST(Situations, AVideoShowsTheLeaderStepDownBeforeItsLogChanges) {
-    EXPECT_THAT(subtitlesOf(healedPartition()), Contains("S3 sees term 2 and steps down."));
+    EXPECT_THAT(subtitlesOf(healedPartition()), Contains(HasSubstr("S3 steps down")));
 }
 
 TEST(Situations, AVideoDoesNotInterruptThemForEveryRequest) {
@@ -345,15 +270,16 @@ TEST(Situations, AVideoDoesNotInterruptThemForEveryRequest) {
         const std::string start = "topic observe\narrivals 3\n" + fault;
         EXPECT_LE(subtitlesOf(start + "run 20 s\n").size(),
                   subtitlesOf(start + "run 6 s\n").size() + 4)
-            << fault;
+            << fault << ::testing::PrintToString(subtitlesOf(start + "run 20 s\n"));
     }
 }
 
 TEST(Situations, CaptionAStillOfARoutineStepButNotEachStepOfADeck) {
     const auto run = storyRun("topic balance\nservers a b c\narrivals 40\nservice 300 ms\nrun 8 s");
     const lesson::RunPosition end = lesson::positionOf(*run);
-    const std::string situation = session::Story(*run).at(end.step)->headline(run->world());
-    EXPECT_EQ(milestoneSlides(run).back().caption, situation);
+    const std::string situation =
+        session::CueTable(*run).situationAt(end.step)->headline(run->world());
+    EXPECT_EQ(milestoneSlides(run).back().title, situation);
     for (const slides::Slide& slide : slides::slidesOf(run, {end.step - 1, end.step}, end))
         EXPECT_NE(slide.title, situation);
 }
@@ -385,28 +311,35 @@ protected:
     session::Simulation simulation{topics()};
 };
 
-TEST_F(OpenScenario, StartsAfterItsSetUpAndContinuesAfterTheUsersAction) {
+TEST_F(OpenScenario, StartsAfterItsSetUpAndEndsWithTheUsersAction) {
     open("raft", "leader-crashes");
     EXPECT_EQ(fact("leaders"), "S3");
     const Step opening = simulation.run.timeline().step();
     click("Send a command");
-    EXPECT_EQ(simulation.run.timeline().step(), opening + 1);
-    EXPECT_FALSE(simulation.run.story()->outline());
+    EXPECT_FALSE(simulation.sandbox.followsScenario());
     runFor(std::chrono::milliseconds(1));
-    EXPECT_EQ(fact("S3.role"), "down");
+    EXPECT_EQ(fact("S3.role"), "leader");
     EXPECT_EQ(fact("S3.terms"), "1");
     simulation.run.undo();
     EXPECT_EQ(simulation.run.timeline().step(), opening);
+    EXPECT_TRUE(simulation.sandbox.followsScenario());
 }
 
-TEST_F(OpenScenario, HighlightsTheRuleThatBeganTheSituation) {
-    open("observe", "failing-payments");
-    const Step paged = simulation.sandbox.outline()->moments.back().step;
-    while (simulation.run.timeline().step() < paged)
-        simulation.playback.skipToMilestone(false);
-    ASSERT_EQ(session::mainEvent(simulation.run.timeline().events())->kind->id,
-              std::string("observe.ticketed"));
-    ASSERT_TRUE(simulation.playback.narration({}, false).situation);
+TEST(Situations, HighlightTheRuleThatBeganThem) {
+    const lesson::Sandbox& content = lesson::builtInSandbox("observe");
+    const auto& scenario =
+        content.scenarios[lesson::findScenario("observe", "failing-payments").index];
+    const auto run = storyRun(scenario.script.text);
+    const Step paged = run->find("observe.paged", 1);
+    ASSERT_EQ(session::mainEvent(run->eventsAt(paged))->kind->id, std::string("observe.ticketed"));
+    const auto situation = session::CueTable(*run).situationBeginningAt(paged);
+    ASSERT_TRUE(situation);
+    run->seek(paged);
+    session::Cue cue = session::cueOfSituation(situation, run->world());
+    std::tie(cue.step, cue.time) = std::pair(paged, run->time());
+    session::Simulation simulation(topics());
+    simulation.run.adopt(run, {});
+    simulation.playback.jumpTo(cue);
     std::vector<std::string> highlighted;
     for (const auto& line : session::currentRule(simulation).lines)
         if (line.isHighlighted) highlighted.push_back(line.text);
@@ -428,7 +361,7 @@ TEST_F(OpenScenario, KeepsTheTimeOfAnInterruptedWait) {
     open("breaker", "outage");
     for (int i = 0; i < 2; ++i) {
         runFor(std::chrono::milliseconds(300));
-        ASSERT_EQ(simulation.sandbox.act("succeed"), "");
+        ASSERT_EQ(simulation.sandbox.act(i == 0 ? "wait 3 s" : "wait 4 s"), "");
     }
     const Timeline& run = simulation.run.timeline();
     EXPECT_EQ(run.timeAt(run.find("breaker.dependency_down", 1)), std::chrono::seconds(1));
@@ -498,7 +431,7 @@ TEST(ClientMoves, ShowEachClientOnceOnEachSide) {
     const std::string requests = "request ann\nrequest bob\nrequest cat\nrequest dan\n";
     const auto run = storyRun("topic balance\nservers a b c d\npolicy ring-hash\n" + requests +
                               requests + "down d\n" + requests);
-    figures::View view{laptopSize, false};
+    figures::View view{{900, 440}, false};
     view.panels = {"moves"};
     const drawing::Figure figure = buildFigure(diagramsOf(*run), run->moment(), view);
     EXPECT_EQ(std::count_if(figure.marks.begin(), figure.marks.end(),

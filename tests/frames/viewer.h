@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watches runs as a front end does: it drives the real playback, and rebuilds the picture only
-// when it is told to.
+// Watches runs as a front end does: it drives the real playback, and asks the presenter for a new
+// frame only when it is told to.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <memory>
 
@@ -15,61 +16,69 @@ namespace lockstep::frames {
 
 const Catalog& topics();
 std::vector<std::string> topicIds();
+const figures::FigureCatalog& allDiagrams();
 const figures::TopicFigures& diagramsOf(const Timeline& run);
 
-// The sandbox's diagram in a window of 1366 by 768.
-inline constexpr drawing::Size laptopSize{900, 440};
-inline constexpr drawing::Size phoneSize{360, 430};
-// No scenario plays for longer.
+struct Screen {
+    const char* name;
+    session::Viewport viewport;
+    bool isPhone = false;
+};
+// The diagram's part of a window of 1366 by 768, without and with Inspect.
+inline constexpr Screen windowScreen{"window", {{1366, 630}}};
+inline constexpr Screen inspectScreen{"inspect", {{1000, 560}}};
+inline constexpr Screen projectorScreen{"projector", {{1280, 720}, 1, 19.0 / 11}};
+inline constexpr Screen phoneScreen{"phone", {{360, 480}}, true};
+inline constexpr std::array allScreens{windowScreen, phoneScreen, projectorScreen, inspectScreen};
+
+// No scenario's picture moves for longer.
 inline constexpr double longestStorySeconds = 90;
 
 using FrameSink = std::function<void(const Frame&)>;
 
-// The diagram as SVG, with both lines of narration below it.
+// As SVG.
 std::string pictureOf(const Frame& frame);
 
 class Viewer {
 public:
-    // The run starts at its current position. A lesson's view may be given.
+    // The run starts at its current position. With a view, it is a lesson's page.
     Viewer(std::shared_ptr<Timeline> run, FrameSink sink,
            std::optional<lesson::View> lessonView = std::nullopt);
-
     // Opens a scenario as the sandbox does.
     Viewer(const std::string& topic, const lesson::Sandbox& content, std::size_t scenario,
            FrameSink sink);
 
-    void setSize(drawing::Size size) { size_ = size; }
-    void setPanels(std::vector<std::string> panels) { panels_ = std::move(panels); }
+    void setScreen(const Screen& screen) { screen_ = screen; }
+    // Chooses them as a user does. An empty list changes nothing.
+    void setPanels(const std::vector<std::string>& panels);
     session::Simulation& simulation() { return simulation_; }
-    const session::TimelineView& timeline();
+    double seconds() const { return frame_.seconds; }
 
-    // Plays at the Guided pace for at most this long.
-    void play(double seconds);
+    // Presses Play, and watches until it stops or the picture has moved for this long. Returns the
+    // time that is left. A picture at rest is passed on only once.
+    double play(double seconds);
     // Plays as a lesson or a slide does.
-    void playTo(Step step);
-    // Presses Step, and watches until the picture is at rest.
-    void step();
+    void playTo(const lesson::RunPosition& end);
+    // Does something as the user, and watches until there is a sentence.
+    void input(const std::function<void()>& work);
+    void step() {
+        input([this] { simulation_.run.step(); });
+    }
     // Passes on the current frame.
     void look();
 
 private:
-    void watchWhile(double seconds, const std::function<bool()>& continues);
+    double watchWhile(double seconds, const std::function<bool()>& continues);
     void connect();
     void rebuild();
-    void noteMilestone();
-    bool marksMilestone();
+    void noteCue();
 
     session::Simulation simulation_{topics()};
     session::TimelineModel timeline_{simulation_};
     FrameSink sink_;
-    std::optional<lesson::View> lessonView_;
-    drawing::Size size_ = laptopSize;
-    std::vector<std::string> panels_;
+    Screen screen_ = windowScreen;
     Frame frame_;
     bool isStale_ = true;
-    const EventKind* labeledKind_ = nullptr;
-    Step laidOutStep_ = 0;
-    Step labeledStep_ = 0;
 };
 
 }  // namespace lockstep::frames

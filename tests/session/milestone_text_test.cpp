@@ -65,6 +65,8 @@ TEST_F(MilestoneTexts, EveryScenarioHasShortLabelsAndHeadlines) {
 TEST_F(MilestoneTexts, SoDoesEveryMainAction) {
     forEachScenario([&] {
         run.advance(Time::max(), 30);
+        // Some offers lack their arguments, so the run must not play on to an answer.
+        simulation.playback.pause();
         for (const auto& button : simulation.sandbox.view().buttons) {
             if (!button.action.isMain) continue;
             for (const Offer& offer : session::offersFor(button.action, run.timeline())) {

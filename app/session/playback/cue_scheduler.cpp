@@ -275,19 +275,21 @@ bool CueScheduler::addEvents(const SituationPointer& begun) {
     const Event* main = mainEvent(worthy);
     // A situation replaces the event that begins it, unless it is the trouble that a milestone
     // causes.
-    if (!main || (begun && !(begun->lasts() && begun->ink() == drawing::Ink::no &&
-                             main->kind->weight == Weight::milestone)))
-        return false;
+    if (!main) return false;
+    const bool isReplaced = begun && !(begun->lasts() && begun->ink() == drawing::Ink::no &&
+                                       main->kind->weight == Weight::milestone);
     const auto isEarlierDecision = [&](const Event& other) {
-        return &other < main && other.kind != main->kind && other.kind->weight == Weight::milestone;
+        return &other < main && other.kind != main->kind &&
+               other.kind->weight == Weight::milestone &&
+               !(isReplaced && other.kind == begun->event.kind);
     };
     if (const auto first = std::find_if(worthy.rbegin(), worthy.rend(), isEarlierDecision);
         first != worthy.rend()) {
         addEvent(*first, Cue::Source::event);
         cues_.back().isFirstOfTwo = cues_.back().isBeforeSending = true;
     }
-    addEvent(*main, Cue::Source::event);
-    return true;
+    if (!isReplaced) addEvent(*main, Cue::Source::event);
+    return !isReplaced;
 }
 
 void CueScheduler::addEvent(const Event& event, Cue::Source source) {

@@ -206,7 +206,8 @@ void Playback::startLeg(Cue destination) {
     leg_ = {plan(timeline(), timeline().step(), run_.shownTime(), destination, pace()),
             std::move(destination)};
     if (speed.isGuided() && animation().followed.empty())
-        leg_->hurry = std::max(1.0, secondsOf(leg_->beats) / longestMotionSeconds);
+        leg_->hurry =
+            std::max(1.0, (secondsOf(leg_->beats) + clock_.secondsLeft()) / longestMotionSeconds);
     cueChanged.notify();
     changed.notify();
 }
@@ -332,7 +333,8 @@ void Playback::tick(double seconds) {
         travel(seconds * leg_->hurry);
     } else if (clock_.isMoving()) {
         const bool hadCue = cue() != nullptr;
-        clock_.wait(seconds);
+        const figures::MovingStep* step = animation().find(animatedStep_);
+        clock_.wait(seconds * std::max(1.0, step ? step->seconds / longestMotionSeconds : 0));
         if (!clock_.isMoving()) clock_.clear();
         clock_.isMoving() && hadCue == (cue() != nullptr) ? animationChanged.notify()
                                                           : cueChanged.notify();

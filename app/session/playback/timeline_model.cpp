@@ -172,6 +172,11 @@ void TimelineModel::placeMilestones(Step first, Step end, const LabelWidth& meas
                 milestoneText(*event, timeline().setup(), simulation_.sandbox.content()).label;
         }
     }
+    // A step can have two cues.
+    if (const Cue* shown = simulation_.playback.cue();
+        shown && shown->source != Cue::Source::answer && !shown->label.empty() &&
+        labels.contains(shown->eventStep))
+        labels[shown->eventStep] = shown->label;
     view_.milestones = placeDiamonds(all, width_);
     for (TimelineMilestone& milestone : view_.milestones) {
         milestone.label = labels[milestone.step];

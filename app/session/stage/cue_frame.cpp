@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "session/playback/narration.h"
+#include "session/playback/situation.h"
 #include "session/stage/second_lane.h"
 
 namespace lockstep::session {
@@ -37,6 +38,7 @@ void fitDiagram(figures::View& view, const Timeline& timeline, const NoteOptions
 figures::CueCard cardOf(const Cue& cue, const Setup& setup) {
     constexpr std::size_t maxNamedNodes = 64;
     figures::CueCard card{cue.sentence, cue.subjects, cue.ink};
+    card.keepsRunning = (cue.situation && cue.situation->lasts()) || !cue.options.condition.empty();
     if (cue.options.startsOver) card.heading = "Starting over";
     for (std::size_t i = 0; i < std::min(setup.serverCount(), maxNamedNodes); ++i) {
         const ServerId id{static_cast<std::uint16_t>(i)};
