@@ -272,11 +272,8 @@ void StageView::openMenu(const QString& markId, std::optional<drawing::Point> at
 }
 
 slides::Slide StageView::slide() const {
-    if (session_.isSettingUp()) return slides::slideOf(session_.shownTimeline(), {});
-    slides::Slide slide =
-        slides::slideOf(session_.run().sharedTimeline(), session_.lesson().view());
-    if (const session::Cue* cue = session_.presenter().cue())
-        slide.title = slide.caption = cue->plainSentence();
+    slides::Slide slide = slides::slideOnScreen(session_.simulation());
+    if (session_.isSettingUp()) return slide;
     if (session_.presenter().topic()) slide.state = session_.presenter().view(viewport()).state;
     slide.state.animation = {};
     return slide;

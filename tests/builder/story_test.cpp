@@ -54,7 +54,8 @@ TEST_F(NewFigure, APartitionEndsOnItsCommitAndBecomesOneSpaceTimeDiagram) {
         "S3\nrun 100 ms\nrequest S3 x=8\nrun 2 s\n");
     expectLegible("partition");
     const std::vector<std::string> proposed = captions();
-    EXPECT_THAT(proposed, ::testing::Contains("There are two leaders: S1 and S3."));
+    EXPECT_THAT(proposed,
+                ::testing::Contains(::testing::StartsWith("S1 and S3 both act as leader")));
     EXPECT_EQ(proposed.back(), "A majority stores entry 1, so it is committed.");
 
     editor->showPanel("space-time", true);

@@ -154,7 +154,7 @@ TEST_F(TablesAndStories, ActionsWaitForTheMilestonesOfTraffic) {
 TEST_F(TablesAndStories, ARoutineCallIsCaptionedWithWhatItMeans) {
     std::string text = findFigure("breaker/call-history")->text;
     openText("---\nframes:\n  - at: end\n---\n" + text.substr(text.find("topic breaker")));
-    EXPECT_THAT(editor->composition().frames[0].caption, HasSubstr("calls flow again"));
+    EXPECT_THAT(editor->composition().frames[0].caption, HasSubstr("Calls flow again"));
 }
 
 TEST_F(TablesAndStories, EveryStageOfAVideoMovesIntoPlace) {
