@@ -14,18 +14,12 @@ namespace lockstep::figures {
 
 // How many seconds a step's motion lasts. After that, the diagram must equal its still picture.
 struct StepTiming {
-    double slow = 0;  // when it is explained by itself, and the clock stops for it
-    double fast = 0;  // at full speed, while later steps go on
-    // The step is one of many like it, such as a pick. The first few are slow, and so is the first
-    // one after any change.
-    bool isExample = false;
+    double slow = 0;             // when it is explained by itself, and the clock stops for it
+    double fast = 0;             // at full speed, while later steps go on
     drawing::ItemId token = {};  // the step is also slow if the user follows this token
-    // For each event, when the slow motion shows it. Without these, a milestone is shown at the end
-    // of the motion, and any other event at once.
+    // For each event, when the slow motion shows it. The frame audit checks that no result is drawn
+    // before the first.
     std::vector<double> cues = {};
-    double fastCue = 0;  // when the fast motion has shown them all
-    // The narration before the first cue, with {number} for the token's.
-    const char* arrival = "";
 };
 using StepTimer = StepTiming (*)(const Events& events, const AnyWorld& after);
 

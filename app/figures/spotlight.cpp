@@ -11,28 +11,6 @@
 namespace lockstep::figures {
 namespace {
 
-void addServersIn(const Event& event, std::set<ServerId>& servers) {
-    if (event.atServer) servers.insert(event.where);
-    for (const ServerId decider : event.deciders)
-        servers.insert(decider);
-    for (const Field& field : event.fields)
-        if (field.kind == Field::Kind::server)
-            servers.insert({static_cast<std::uint16_t>(field.value)});
-}
-
-// Adds the sender of the deciding message, and the messages that the step sends, such as a marker.
-// This is not for a quorum's decision, whose messages are only its consequence.
-void addMessagesOf(const Moment& moment, Spotlight& spotlight) {
-    for (MessageId id = moment.before->messagesSent(); id < moment.after->messagesSent();)
-        spotlight.messages.push_back(++id);
-    if (spotlight.servers.empty()) return;
-    moment.before->visitMessages([&](const MessageView& message) {
-        const auto isCaused = [&](const Event& event) { return event.cause == message.id; };
-        if (std::any_of(moment.events->begin(), moment.events->end(), isCaused))
-            spotlight.servers.insert(message.from);
-    });
-}
-
 // Nothing if the mark belongs to no server or message.
 std::optional<bool> isInSpotlight(const drawing::Mark& mark, const Spotlight& spotlight,
                                   const Setup& setup) {
@@ -50,44 +28,6 @@ std::optional<bool> isInSpotlight(const drawing::Mark& mark, const Spotlight& sp
 }
 
 }  // namespace
-
-Spotlight spotlightOn(const Moment& moment) {
-    Spotlight spotlight;
-    // A milestone may rest on a quorum that another event of its step has completed.
-    for (const Event& event : *moment.events)
-        if (event.kind->weight == lockstep::Weight::milestone || !event.deciders.empty())
-            addServersIn(event, spotlight.servers);
-    // A milestone without a subject, such as convergence, is about the whole system.
-    const Event* main = mainEvent(*moment.events);
-    if (main && main->kind->weight == lockstep::Weight::milestone && !subjectOf(*main) &&
-        main->kind->fieldCount == 0)
-        spotlight.servers.clear();
-    // Without messages, one step can involve several servers, as a request's retry does.
-    if (!spotlight.servers.empty() && moment.after->messagesSent() == 0)
-        for (const Event& event : *moment.events)
-            addServersIn(event, spotlight.servers);
-
-    const ServerSet deciders = decidersOf(*moment.events);
-
-    if (deciders.empty()) addMessagesOf(moment, spotlight);
-    Events violations = violationsBetween(*moment.before, *moment.after);
-    if (moment.history)
-        for (const Event& violation : moment.history->userViolationsAt(moment.step))
-            violations.push_back(violation);
-    if (violations.empty()) return spotlight;
-    // If a quorum causes a violation, the evidence is an earlier quorum, so nothing is dimmed.
-    if (!deciders.empty()) return {};
-    for (const Event& event : *moment.events)
-        addServersIn(event, spotlight.servers);
-    for (const Event& violation : violations) {
-        std::set<ServerId> named;
-        addServersIn(violation, named);
-        // Any server may hold the evidence for a violation such as "x and y are both chosen".
-        if (named.empty()) return {};
-        spotlight.servers.merge(named);
-    }
-    return spotlight;
-}
 
 bool restsBeforeSending(const Moment& moment, const std::vector<std::string>& emphasized) {
     const Event* event = moment.events ? mainEvent(*moment.events) : nullptr;

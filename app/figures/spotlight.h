@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Dims the parts of any topic's diagram that had no part in a milestone.
+// Dims the parts of any topic's diagram that had no part in a chain of causes.
 #pragma once
 
 #include "figures/panel.h"
 #include "kernel/moment.h"
 
 namespace lockstep::figures {
-
-// The servers that decided the step's milestone, or that its violation names.
-Spotlight spotlightOn(const Moment& moment);
 
 // Whether a still picture of this moment leaves out the messages that its step sends. It does so if
 // a message has just arrived and decided a milestone, unless an emphasized item is one of them.

@@ -177,18 +177,11 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const StepPlan slow = planOf(events, world, true);
     if (slow.seconds == 0) return {};
     StepTiming timing{.slow = slow.seconds, .fast = crowdedSeconds, .cues = slow.cues};
-    if (!isCrowded(world)) {
-        const StepPlan fast = planOf(events, world, false);
-        timing.fast = fast.seconds;
-        timing.fastCue = *std::max_element(fast.cues.begin(), fast.cues.end());
-    }
-    timing.arrival = slow.hops.empty() ? "The load balancer sends its health checks."
-                                       : "Request {number} arrives at the load balancer.";
+    if (!isCrowded(world)) timing.fast = planOf(events, world, false).seconds;
     if (slow.hops.empty()) return timing;
     // A retried request is late at its next server. Its step stays until the request has caught up.
     if (hasEvent(events, core::events.wentOn) && !isCrowded(world))
         timing.fast = std::min(timing.slow, timing.fast + 2 * serverDelay);
-    timing.isExample = hasEvent(events, core::events.picked);
     timing.token = {"request", slow.hops.front().request};
     return timing;
 }

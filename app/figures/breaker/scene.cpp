@@ -118,15 +118,8 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const std::vector<Motion> plan = planAction(log, first, log.end());
     const double slow = lengthOf(plan);
     StepTiming timing{slow, std::min(slow, fullSpeedShare * slow + (entry.ends() ? maxWait : 0)),
-                      entry.begins(), entry.call == 0 ? ItemId() : tokenId(entry.call)};
+                      entry.call == 0 ? ItemId() : tokenId(entry.call)};
     timing.cues = cuesOf(events, log, first, plan);
-    timing.fastCue = timing.fast;
-    if (after.as<core::World>().around.throttle)
-        timing.arrival = entry.begins() ? "Call {number} approaches the throttle."
-                                        : "The result of call {number} returns to the throttle.";
-    else
-        timing.arrival = entry.begins() ? "Call {number} approaches the breaker."
-                                        : "The result of call {number} returns to the breaker.";
     return timing;
 }
 

@@ -245,13 +245,9 @@ std::vector<MovingHop> movingHops(const model::World& world, const Animation& an
 StepTiming timeStep(const Events& events, const AnyWorld& after) {
     // A step without a hop, such as a timeout, still needs a moment if its request is followed.
     constexpr double pauseSeconds = 0.4;
-    // In heavier traffic, one request in slow motion says nothing about the system.
-    constexpr std::uint64_t maxExampleRate = 5;
     const auto& world = after.as<model::World>();
     const HopReader reader(events, world);
-    StepTiming timing{.slow = reader.length() * secondsPerHop(reader, true),
-                      .isExample = hasEvent(events, model::events.sent) &&
-                                   world.sent.lastSecond(world.now()) <= maxExampleRate};
+    StepTiming timing{.slow = reader.length() * secondsPerHop(reader, true)};
     for (const ArrowHop& hop : reader.hops) {
         if (isSampled(hop, world, world.now()))
             timing.fast =

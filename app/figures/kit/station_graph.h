@@ -88,8 +88,7 @@ using Hops = std::vector<Hop>;
 
 // The time that a step's hops take, and when they show its main event. The first hop's token can be
 // followed.
-StepTiming timingOf(const Events& events, const std::function<Hops(const Events&)>& hopsOf,
-                    bool isExample);
+StepTiming timingOf(const Events& events, const std::function<Hops(const Events&)>& hopsOf);
 
 // For a step that moves tokens in two graphs.
 inline StepTiming longerOf(const StepTiming& a, const StepTiming& b) {

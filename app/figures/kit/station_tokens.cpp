@@ -200,8 +200,7 @@ private:
 
 }  // namespace
 
-StepTiming timingOf(const Events& events, const std::function<Hops(const Events&)>& hopsOf,
-                    bool isExample) {
+StepTiming timingOf(const Events& events, const std::function<Hops(const Events&)>& hopsOf) {
     const Hops hops = hopsOf(events);
     if (hops.empty()) return {};
     const std::vector<MotionPhase> phases = phasesOf(hops);
@@ -210,8 +209,7 @@ StepTiming timingOf(const Events& events, const std::function<Hops(const Events&
         length = std::max(length, phase.end());
     // At full speed, there is time to spare for a token that comes late from an earlier step.
     const double slow = length * slowHopSeconds;
-    StepTiming timing{slow, std::min(slow, (length + 1) * fastHopSeconds), isExample,
-                      hops.front().look.id};
+    StepTiming timing{slow, std::min(slow, (length + 1) * fastHopSeconds), hops.front().look.id};
     // The main event happens when the last hop before it has ended. The first event leads up to it.
     const auto main = events.begin() + (mainEvent(events) - events.data());
     const std::size_t earlier =

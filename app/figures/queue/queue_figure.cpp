@@ -38,13 +38,8 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
 // Each new piece of work is an example.
 StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& world = after.as<core::World>();
-    const bool isNew =
-        hasEvent(events, core::events.published) || hasEvent(events, core::events.called);
-    return longerOf(
-        timingOf(
-            events, [&](const Events& some) { return callHops(some, world); }, isNew),
-        timingOf(
-            events, [&](const Events& some) { return messageHops(some, world); }, isNew));
+    return longerOf(timingOf(events, [&](const Events& some) { return callHops(some, world); }),
+                    timingOf(events, [&](const Events& some) { return messageHops(some, world); }));
 }
 
 Figure queueLegend(Size room) {

@@ -109,9 +109,4 @@ void CallTokens::addHops(Hops& hops, const Event& event, Hop::Stop& service) con
     }
 }
 
-bool startsExample(const Events& events, const core::World& world) {
-    const bool isAlone = world.settings.clients == 1 && !world.settings.arrivals;
-    return hasEvent(events, isAlone ? core::events.called : core::events.tried);
-}
-
 }  // namespace lockstep::figures::retry

@@ -27,8 +27,4 @@ struct CallTokens {
     void addHops(Hops& hops, const Event& event, Hop::Stop& service) const;
 };
 
-// For a single client, an example is a call with its retries. Otherwise it is one attempt, so that
-// the retries of a herd are not played one by one.
-bool startsExample(const Events& events, const lockstep::retry::World& world);
-
 }  // namespace lockstep::figures::retry

@@ -79,9 +79,7 @@ Diagram retryDiagram(const Moment& moment, const ViewState& view) {
 
 StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& world = after.as<core::World>();
-    return timingOf(
-        events, [&](const Events& some) { return hopsOf(some, world); },
-        startsExample(events, world));
+    return timingOf(events, [&](const Events& some) { return hopsOf(some, world); });
 }
 
 Figure legend(Size room) {

@@ -382,7 +382,7 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     if (hasEvent(events, kinds.replicasFound)) return {2.8, 0.9};
     if (hasEvent(events, kinds.searched) || hasEvent(events, kinds.pointsPassed) ||
         hasEvent(events, kinds.replicaFound))
-        return {2, 0.9, true};
+        return {2, 0.9};
     return {};
 }
 

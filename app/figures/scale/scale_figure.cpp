@@ -51,8 +51,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
 // Each arrival is an example.
 StepTiming timeStep(const Events& events, const AnyWorld& world) {
     const auto hopsIn = [&](const Events& some) { return hopsOf(some, world.as<World>()); };
-    const Hops hops = hopsIn(events);
-    return timingOf(events, hopsIn, !hops.empty() && hops.back().from.station == "source");
+    return timingOf(events, hopsIn);
 }
 
 Figure scaleLegend(Size room) {

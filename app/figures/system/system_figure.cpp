@@ -81,12 +81,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
 
 StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& world = after.as<core::World>();
-    const bool isExample = figures::retry::startsExample(events, world.clients);
-    const StepTiming tokens = longerOf(
-        timingOf(
-            events, [&](const Events& some) { return requestHops(some, world); }, isExample),
-        timingOf(
-            events, [&](const Events& some) { return orderHops(some, world); }, isExample));
+    const StepTiming tokens =
+        longerOf(timingOf(events, [&](const Events& some) { return requestHops(some, world); }),
+                 timingOf(events, [&](const Events& some) { return orderHops(some, world); }));
     // A new primary needs time to slide to the front of its row, even if no token moves.
     constexpr double swapSeconds = 0.3;
     const bool changesPrimary = hasEvent(events, lockstep::shard::replicaEvents.promoted) ||
