@@ -85,14 +85,14 @@ TEST(RunCues, PrintsOneRowForEachCueOfEachBranch) {
     EXPECT_THAT(automatic.output, ContainsRegex("^ +Step +Time +Source +Subject +Sentence\n"));
     EXPECT_THAT(automatic.output, ContainsRegex(" S1 +[^\n]*leader"));
 
-    const Ended noted = lockstep(
+    const Ended authored = lockstep(
         {"run", "--cues", "-"},
         "topic raft\nnote \"A **term**.\" at S2\ntimeout S1\nsettle\nnote B.\ngo 0\nbranch other\n"
         "note \"C.\" over\nexpect leaders = S1\n");
-    EXPECT_EQ(noted.status, 1);
-    EXPECT_THAT(noted.output, ContainsRegex("note +S2 +A term.\n[^\n]*B.\n\nBranch: other\n"
-                                            "[^\n]*\n[^\n]*C.\n$"));
-    EXPECT_THAT(noted.output, Not(HasSubstr("event")));
+    EXPECT_EQ(authored.status, 1);
+    EXPECT_THAT(authored.output, ContainsRegex("note +S2 +A term.\n[^\n]*B.\n\nBranch: other\n"
+                                               "[^\n]*\n[^\n]*C.\n$"));
+    EXPECT_THAT(authored.output, Not(HasSubstr("event")));
     EXPECT_EQ(lockstep({"run", "--cues", "--json", "-"}, electedLeader).status, 2);
 }
 

@@ -17,6 +17,9 @@ namespace {
 
 using ::testing::IsEmpty;
 
+constexpr drawing::Size laptopSize{900, 440};
+constexpr drawing::Size phoneSize{360, 430};
+
 const std::string storyboard =
     "topic design\nkeys 600\nzipf 0.5\npart users clients arrivals=90\npart lb balancer\n"
     "part web service servers=3 queue=4\npart mem cache servers=3 ttl=60s\n"
@@ -85,9 +88,9 @@ TEST(DesignDiagram, TheKeysOfACrashedCacheServerAreInheritedEmpty) {
 
 TEST(DesignDiagram, DoesNotGrowWithAQueue) {
     Lab lab("topic design\npart users clients\npart db database\narrow users->db\nburst users 900");
-    const std::size_t parts = partsIn(figureOf(lab, sandboxView(frames::laptopSize)));
+    const std::size_t parts = partsIn(figureOf(lab, sandboxView(laptopSize)));
     lab.plays("burst users 50000");
-    EXPECT_LE(partsIn(figureOf(lab, sandboxView(frames::laptopSize))), parts + 2);
+    EXPECT_LE(partsIn(figureOf(lab, sandboxView(laptopSize))), parts + 2);
 }
 
 TEST(DesignDiagram, ClickingAWaitingRequestFollowsIt) {
@@ -95,7 +98,7 @@ TEST(DesignDiagram, ClickingAWaitingRequestFollowsIt) {
         "topic design\npart users clients arrivals=none\npart db database\narrow users->db\n"
         "burst users 5");
     figures::Controls controls;
-    figures::View view = sandboxView(frames::laptopSize, &controls);
+    figures::View view = sandboxView(laptopSize, &controls);
     const drawing::Figure figure = figureOf(lab, view);
     const drawing::Point second = boundsOf(*findMark(figure, "queue/db1")->find("1")).center();
     view.state.animation.followed =
@@ -128,7 +131,7 @@ TEST(DesignDiagram, ARequestTravelsToTheDatabaseAndBack) {
 
 TEST(DesignDiagram, TheStoryboardKeepsItsServersOnASlideAndOnAPhone) {
     const Lab lab(stuck);
-    for (const drawing::Size size : {drawing::Size{433, 371}, frames::phoneSize}) {
+    for (const drawing::Size size : {drawing::Size{433, 371}, phoneSize}) {
         figures::Controls controls;
         const drawing::Figure figure = figureOf(lab, sandboxView(size, &controls));
         EXPECT_THAT(legibilityProblems(figure, drawing::size::small), IsEmpty());
@@ -138,8 +141,8 @@ TEST(DesignDiagram, TheStoryboardKeepsItsServersOnASlideAndOnAPhone) {
 }
 
 TEST(DesignDiagram, RandomDesignsNeverOverlapOrShift) {
-    constexpr drawing::Size sizes[] = {frames::laptopSize, frames::phoneSize, {433, 371},
-                                       {584, 101},         {190, 355},        {1600, 860}};
+    constexpr drawing::Size sizes[] = {laptopSize, phoneSize,  {433, 371},
+                                       {584, 101}, {190, 355}, {1600, 860}};
     for (std::uint64_t seed = 0; seed < (isLong() ? 400U : 40U) && !HasFailure(); ++seed) {
         const std::string script = randomRun(seed, false);
         const Lab end(script);
@@ -169,7 +172,7 @@ TEST_P(RandomDesignFrames, PassTheAudit) {
         const std::string script = randomRun(seed, true);
         const frames::Source source =
             frames::scriptSource(fmt::format("design {}", seed), script, seconds, {},
-                                 i % 2 == 0 ? frames::laptopSize : frames::phoneSize);
+                                 i % 2 == 0 ? frames::windowScreen : frames::phoneScreen);
         frames::audit(source, [&](const frames::Frame* frame, const frames::Finding& finding) {
             ADD_FAILURE() << describe(source, frame, finding);
         });

@@ -4,7 +4,7 @@
 function(lockstep_platform_test name prefix system desktop)
   # lockstep_io itself would bring in the implementation that the program uses.
   set(sources atomic_write_test.cpp platform_test.cpp $<TARGET_OBJECTS:lockstep_io>)
-  set(libraries lockstep_base ${system})
+  set(libraries lockstep_base lockstep_table ${system})
   if(NOT LOCKSTEP_CORE_ONLY)
     list(APPEND sources desktop_test.cpp)
     list(APPEND libraries ${desktop} lockstep_qt)

@@ -20,7 +20,7 @@ constexpr const char* steadyTraffic =
 figures::StepTiming timePicks(const Events& events, const AnyWorld&) {
     for (const Event& event : events) {
         if (std::string_view(event.kind->id) == "balance.picked")
-            return {2, 0.5, true, {"request", event.number("request")}};
+            return {2, 0.5, {"request", event.number("request")}};
     }
     return {};
 }
