@@ -43,3 +43,9 @@ events:
   - event: flaw.switched
     label: Rule changed
     why: A flaw is a deliberate bug. Switching one on shows what a rule is there to prevent.
+answers:
+  - after: flaw.switched
+    if: flaws = none
+    tone: recovery
+    say: Every rule is in force again from this step on, which does not undo what has already happened.
+    why: To compare, go back to a step before the flaw mattered, and switch it off there.

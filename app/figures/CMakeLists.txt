@@ -6,7 +6,7 @@ endif()
 lockstep_folders_with(LOCKSTEP_FIGURE_TOPICS "${CMAKE_CURRENT_SOURCE_DIR}" CMakeLists.txt)
 
 add_library(lockstep_figures_catalog STATIC action_sentence.cpp aliases.cpp caption.cpp catalog.cpp chart.cpp kit/legend.cpp
-  emphasis.cpp kit/graph.cpp header_edits.cpp panel_layout.cpp
+  emphasis.cpp kit/graph.cpp header_edits.cpp panel_layout.cpp frame_traits.cpp
   kit/marks.cpp kit/names.cpp kit/packets.cpp plain.cpp kit/table_layout.cpp kit/widgets.cpp
   kit/sequence.cpp kit/sequence_layout.cpp kit/sequence_marks.cpp kit/sequence_reader.cpp
   kit/sequence_arrows.cpp kit/sequence_cut.cpp kit/sequence_lanes.cpp kit/sequence_notes.cpp kit/sequence_votes.cpp
@@ -16,8 +16,7 @@ target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_l
   kit/step_traffic.cpp kit/sequence_answers.cpp)
 target_sources(lockstep_figures_catalog PRIVATE kit/card_graph.cpp kit/card_layout.cpp
   kit/channel_traffic.cpp kit/frozen_panel.cpp kit/node_card.cpp kit/state_value.cpp
-  kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/tally_dots.cpp
-  frame_traits.cpp)
+  kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/tally_dots.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   lockstep_figures_spacing PRIVATE lockstep_table)
 

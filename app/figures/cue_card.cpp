@@ -17,15 +17,8 @@
 namespace lockstep::figures {
 namespace {
 
-constexpr double cardPadding = 12;
-constexpr double cardMargin = 6;
-constexpr double cardLeading = 1.34;
 constexpr double cardDetailSize = 13.5;
 constexpr double cardLinkHeight = 22;
-constexpr double narrowestWideFigure = 600;
-
-// A phone has no space for larger text.
-double cardTextSize(Size figure) { return figure.width < narrowestWideFigure ? 15 : cueTextSize; }
 
 // The shape that stands for a node or a token, without the labels around it.
 const Part* bodyOf(const Mark& mark) {
@@ -97,9 +90,10 @@ std::vector<CardWord> wordsOfCard(const Figure& figure, const CueCard& card,
             CardRun run{std::string(rest.substr(0, rest.find("**"))),
                         isBold ? Weight::bold : Weight::regular, Ink::text};
             for (const auto& [label, name] : card.nodes) {
-                const bool isNamed = word.empty() && run.text.starts_with(label) &&
-                                     !isNameCharacter(run.text[label.size()]) &&
-                                     (label.size() > 1 || followsNoun);
+                const bool isNamed =
+                    word.empty() && rest.starts_with(label) &&
+                    (rest.size() == label.size() || !isNameCharacter(rest[label.size()])) &&
+                    (label.size() > 1 || followsNoun);
                 const Mark* node = isNamed ? findItem(figure, name) : nullptr;
                 if (node && firstNamed && !*firstNamed) *firstNamed = node;
                 if (node) run = {label, Weight::semibold, nodeInk(*node)};
@@ -107,7 +101,7 @@ std::vector<CardWord> wordsOfCard(const Figure& figure, const CueCard& card,
             rest.remove_prefix(run.text.size());
             word.push_back(std::move(run));
         }
-        followsNoun = written.ends_with("erver");
+        followsNoun = written == "server" || written == "Server";
     }
     return words;
 }
@@ -116,7 +110,7 @@ std::vector<CardWord> wordsOfCard(const Figure& figure, const CueCard& card,
 class CardLayout {
 public:
     CardLayout(const CueCard& card, const std::vector<CardWord>& words, double size, double width)
-        : right_(width - cardPadding) {
+        : right_(width - cuePadding) {
         addParagraph("heading", card.heading, Weight::semibold, Ink::accent);
         addSentence(words, size);
         if (!card.reason.empty() || !card.rule.empty()) newLine(6);
@@ -127,13 +121,13 @@ public:
         newLine(0);
     }
 
-    Size size() const { return {widest_ + cardPadding, at_.y + cardPadding - 3}; }
+    Size size() const { return {widest_ + cuePadding, at_.y + cuePadding - 3}; }
 
     Mark text;
     std::vector<Mark> links;
 
 private:
-    void newLine(double gap) { at_ = {cardPadding, at_.y + std::exchange(lineHeight_, 0) + gap}; }
+    void newLine(double gap) { at_ = {cuePadding, at_.y + std::exchange(lineHeight_, 0) + gap}; }
 
     // Returns where a piece of this size starts, in the middle of its line.
     Point reserve(double width, double height, double space) {
@@ -151,11 +145,11 @@ private:
             double width = 0;
             for (const CardRun& run : word)
                 width += textWidth(run.text, size, run.weight);
-            Point start = reserve(width, size * cardLeading, space);
+            Point start = reserve(width, size * cueLeading, space);
             for (const CardRun& run : word) {
                 Part* last = text.parts.empty() ? nullptr : &text.parts.back();
                 Text* before = last ? &std::get<Text>(last->shape) : nullptr;
-                if (before && start.x > cardPadding && before->weight == run.weight &&
+                if (before && start.x > cuePadding && before->weight == run.weight &&
                     last->style.fill.ink == run.ink) {
                     before->words += (&run == word.data() ? " " : "") + run.text;
                 } else {
@@ -171,9 +165,9 @@ private:
         constexpr std::size_t maxLines = 12;
         if (words.empty()) return;
         for (const std::string& line :
-             wrapped(words, right_ - cardPadding, cardDetailSize, weight, maxLines)) {
+             wrapped(words, right_ - cuePadding, cardDetailSize, weight, maxLines)) {
             const Point start =
-                reserve(textWidth(line, cardDetailSize, weight), cardDetailSize * cardLeading, 0);
+                reserve(textWidth(line, cardDetailSize, weight), cardDetailSize * cueLeading, 0);
             text.label(key + std::to_string(text.parts.size()), line, start, cardDetailSize, weight,
                        ink, Anchor::start);
             newLine(0);
@@ -207,7 +201,7 @@ private:
     }
 
     double right_;
-    Point at_{cardPadding, cardPadding - 3};
+    Point at_{cuePadding, cuePadding - 3};
     double lineHeight_ = 0;
     double widest_ = 0;
 };
@@ -268,12 +262,6 @@ double crossingCost(const Coverage& taken, Point start, Point end) {
 
 }  // namespace
 
-double cueStripHeight(Size size) {
-    constexpr double widthForTwoLines = 800;
-    const int lines = size.width < narrowestWideFigure ? 4 : size.width < widthForTwoLines ? 3 : 2;
-    return lines * cardTextSize(size) * cardLeading + 2 * (cardPadding + cardMargin);
-}
-
 const Mark* subjectOf(const Figure& figure, const CueCard& card) {
     for (const std::string& item : card.subjects)
         if (const Mark* mark = findItem(figure, item)) return mark;
@@ -284,21 +272,17 @@ const Mark* subjectOf(const Figure& figure, const CueCard& card) {
 
 Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time) {
     constexpr double idealGap = 26;
-    constexpr double farGap = 60;  // 120 px on a projector, with some room to spare
+    constexpr double farGap = 95;    // a little under 120 px in the window
+    constexpr double farCost = 300;  // less than covering anything
     constexpr double idealWidth = 270;
-    const Rect area = grown(Rect{0, 0, figure.size.width, figure.size.height}, -cardMargin);
+    const Rect area = grown(Rect{0, 0, figure.size.width, figure.size.height}, -cueMargin);
     const std::vector<CardWord> words = wordsOfCard(figure, card);
-    const double size = cardTextSize(figure.size);
+    const double size = cueTextSizeIn(figure.size);
     const Mark* subject = subjectOf(figure, card);
-    const bool isNarrow = figure.size.width < narrowestWideFigure;
-    // Without a subject, and on a phone, it sits below the diagram.
-    if (isNarrow || (!subject && card.reason.empty())) {
-        const Size wide = CardLayout(card, words, size, area.width).size();
-        const double width = isNarrow ? area.width : wide.width;
-        const double top = std::min(area.bottom() - wide.height,
-                                    area.bottom() - cueStripHeight(figure.size) + 2 * cardMargin);
-        if (top >= figure.size.height - cueStripHeight(figure.size) || isNarrow)
-            return {area.center().x - width / 2, top, width, wide.height};
+    if (hasCueBelow(figure.size)) {
+        const double height = CardLayout(card, words, size, area.width).size().height;
+        const double strip = cueStripHeight(figure.size) - 2 * cueMargin;
+        return {area.x, area.bottom() - std::max(height, strip), area.width, height};
     }
     const Rect target =
         subject ? targetOf(*subject, time) : around({area.center().x, area.bottom()}, {});
@@ -321,7 +305,7 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
                 if (cost >= lowest) continue;
                 const auto [start, end] = tailOf(rect, target);
                 const double gap = distance(start, end);
-                cost += std::abs(gap - idealGap) + 3 * std::max(0.0, gap - farGap) +
+                cost += std::abs(gap - idealGap) + (gap > farGap ? farCost : 0) +
                         distance(rect.center(), target.center()) / 20;
                 if (cost >= lowest || (cost += crossingCost(taken, start, end)) >= lowest) continue;
                 lowest = cost;
@@ -334,7 +318,7 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
 
 void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing::Time time) {
     constexpr double roundingSlack = 0.01;
-    const CardLayout layout(card, wordsOfCard(figure, card), cardTextSize(figure.size),
+    const CardLayout layout(card, wordsOfCard(figure, card), cueTextSizeIn(figure.size),
                             place.width + roundingSlack);
     const Mark* subject = subjectOf(figure, card);
     Mark box = markAt({cueCardId, "box"}, Role::decoration, Layer::front);
@@ -343,8 +327,8 @@ void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing:
         const Rect target = targetOf(*subject, time);
         // Where a line would cross other nodes, as below a phone's diagram, the highlight is
         // enough.
-        const bool isFar = figure.size.width < narrowestWideFigure &&
-                           place.y - target.bottom() > 2 * cardLinkHeight;
+        const bool isFar =
+            hasCueBelow(figure.size) && place.y - target.bottom() > 2 * cardLinkHeight;
         if (!isFar && !crossesNode(figure, *subject, tailOf(place, target)))
             addTail(box, place, target, card.ink);
         addHighlight(figure, std::string(subject->id.key()));

@@ -7,12 +7,11 @@
 #include <vector>
 
 #include "drawing/figure.h"
+#include "figures/cue_space.h"
 
 namespace lockstep::figures {
 
 inline constexpr const char* cueCardId = "cue";
-// 20 px in the window.
-inline constexpr double cueTextSize = 17;
 
 struct CueCard {
     struct Link {
@@ -32,9 +31,6 @@ struct CueCard {
     std::vector<Link> links = {};
     bool keepsRunning = false;  // messages and tokens will travel while it is shown
 };
-
-// A figure of this size keeps so much of its bottom free, so that any sentence has a place.
-double cueStripHeight(drawing::Size size);
 
 // Finds the free place nearest to the subject. Messages are taken where they are at `time`.
 drawing::Rect placeCueCard(const drawing::Figure& figure, const CueCard& card, drawing::Time time);

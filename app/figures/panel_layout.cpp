@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/cue_space.h"
+
 namespace lockstep::figures {
 namespace {
 
@@ -134,6 +136,14 @@ void cutAnnex(PanelLayout& layout, const Arrangement& all, const std::vector<Siz
     }
 }
 
+// The offset is after scaling.
+void moveAreas(PanelLayout& layout, drawing::Point offset) {
+    offset = offset * (1 / layout.scale);
+    for (Rect& area : layout.areas)
+        area = moved(area, offset);
+    layout.annex = moved(layout.annex, offset);
+}
+
 }  // namespace
 
 PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, double footer,
@@ -158,6 +168,31 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
                                  : std::clamp(preferredFit, 1.0, maxPanelScale);
     PanelLayout layout{scale, areasOf(best, {space.width / scale, space.height / scale}, footer)};
     cutAnnex(layout, best, panels.front()->annex);
+    layout.spareHeight = space.height - least.height;
+    return layout;
+}
+
+PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, Size space, double footer,
+                            Narrowing narrowing) {
+    constexpr double gutter = 200;
+    const double band = cueStripHeight(space);
+    const auto layOut = [&](double width, double height) {
+        return layOutPanels(panels, {space.width - width, space.height - height}, footer,
+                            narrowing);
+    };
+    PanelLayout layout = layOut(0, band);
+    if (panels.empty() || hasCueBelow(space)) return layout;
+    if (PanelLayout tall = layOut(2 * gutter, 0); tall.scale > std::max(layout.scale, 1.0)) {
+        moveAreas(tall, {gutter, 0});
+        return tall;
+    }
+    const double top = std::clamp(layout.spareHeight, 0.0, band);
+    layout = layOut(0, band + top);
+    const double edge = layout.areas.front().bottom();
+    for (Rect& area : layout.areas)
+        if (area.y >= edge) area.y += band / layout.scale;
+    if (layout.annex.y >= edge) layout.annex.y += band / layout.scale;
+    moveAreas(layout, {0, top});
     return layout;
 }
 

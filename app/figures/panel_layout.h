@@ -11,10 +11,17 @@ struct PanelLayout {
     double scale = 1;                  // below 1 if the panels' minimum sizes do not fit
     std::vector<drawing::Rect> areas;  // one for each panel, before scaling
     drawing::Rect annex = {};          // see Panel::annex
+    double spareHeight = 0;            // beyond the panels' minimum sizes at a scale of 1
 };
 
 // Shares the space among the panels, leaving `footer` (before scaling) free at the bottom.
 PanelLayout layOutPanels(const std::vector<const Panel*>& panels, drawing::Size space,
                          double footer, Narrowing narrowing = Narrowing::never);
+
+// The same, with space for the stage's callout near every part of the first panel. A tall diagram
+// gets a gutter on each side. A wide one gets a band below that panel, and one above it as far as
+// the text keeps its size.
+PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, drawing::Size space,
+                            double footer, Narrowing narrowing);
 
 }  // namespace lockstep::figures

@@ -8,6 +8,7 @@
 #include "figures/aliases.h"
 #include "figures/caption.h"
 #include "figures/controls.h"
+#include "figures/cue_space.h"
 #include "figures/edits.h"
 #include "figures/kit/marks.h"
 #include "figures/panel_layout.h"
@@ -26,8 +27,9 @@ using Panels = std::vector<const Panel*>;
 PanelLayout layOutFor(const Panels& panels, const View& view, double footer) {
     constexpr double widestPhone = 430;
     const bool isOnPhone = view.minScale > slideMinScale && view.size.width <= widestPhone;
-    return layOutPanels(panels, view.size, footer,
-                        isOnPhone ? Narrowing::allowed : Narrowing::never);
+    const Narrowing narrowing = isOnPhone ? Narrowing::allowed : Narrowing::never;
+    return view.hasCueSpace ? layOutAroundCue(panels, view.size, footer, narrowing)
+                            : layOutPanels(panels, view.size, footer, narrowing);
 }
 
 // Adds each optional panel, in turn, that keeps the figure at `minScale` or at its present scale.
@@ -60,6 +62,8 @@ Panels choosePanels(const Diagram& diagram, const View& view, double footer) {
         if (panel.kind == PanelKind::extra) continue;
         (panel.kind == PanelKind::essential ? essential : optional).push_back(&panel);
     }
+    // A panel that nobody has asked for must not take the callout's second band.
+    if (view.hasCueSpace && !hasCueBelow(view.size)) footer += cueStripHeight(view.size);
     return withOptional(std::move(essential), optional, view, footer);
 }
 

@@ -38,6 +38,7 @@ struct View {
     std::shared_ptr<const experiment::Findings> findings = {};
     bool collectsClaims = false;  // see drawing/claim.h
     bool isSlide = false;         // an audience cannot open tooltips
+    bool hasCueSpace = false;     // keeps space free for the stage's callout
 };
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view);

@@ -298,6 +298,8 @@ Sandbox readSandbox(std::string_view text, Faults& faults) {
         entry.event.place = {};
         sandbox.events.push_back(std::move(entry));
     }
+    sandbox.answers.insert(sandbox.answers.end(), shared.answers.begin(),
+                           shared.answers.end());
     return sandbox;
 }
 

@@ -42,7 +42,7 @@ TEST(CliHelp, ComesHoweverItIsAskedFor) {
     EXPECT_EQ(lockstep({"-h"}).output, help.output);
     EXPECT_EQ(lockstep({"help"}).output, help.output);
     const std::string run = lockstep({"help", "run"}).output;
-    EXPECT_THAT(run, StartsWith("lockstep run SCRIPT|- [--json]\n\n"));
+    EXPECT_THAT(run, StartsWith("lockstep run SCRIPT|- [--json] [--cues]\n\n"));
     for (const std::vector<std::string>& way : {std::vector<std::string>{"run", "--help"},
                                                 {"run", "-h"},
                                                 {"run", "nothing.lockstep", "--json", "-h"},

@@ -1,46 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include <filesystem>
 #include <set>
 
 #include "frames/sources.h"
-#include "script/split.h"
 #include "support/paths.h"
 
 namespace lockstep::frames {
 namespace {
 
-// "distance scenario/raft projector", in the terms of unmet_limits.txt.
-std::string limitOf(const Source& source, const Frame* frame, const Finding& finding) {
-    const std::vector<std::string> parts = script::splitAt(source.name, "/");
-    if (!frame)
-        return fmt::format("{} {}/{} {}", nameOf(finding.check), parts[0], parts[1], parts.back());
-    return fmt::format("{} {}/{} {}", nameOf(finding.check),
-                       source.name.starts_with('/') ? "file" : parts[0], frame->topic->topic,
-                       frame->screen);
-}
-
-std::set<std::string> unmetLimits() {
-    std::set<std::string> limits;
-    const std::string text =
-        testing::readFile(testing::sourceFolder() / "tests/frames/unmet_limits.txt");
-    for (const std::string& line : script::splitAt(text, "\n")) {
-        const std::vector<std::string> words = script::splitAt(line, " ");
-        for (std::size_t i = 2; i < words.size() && words[0] != "#"; ++i)
-            limits.insert(words[0] + ' ' + words[1] + ' ' + words[i]);
-    }
-    return limits;
-}
-
 void expectNoFaults(const Sources& sources) {
-    const std::set<std::string> unmet = unmetLimits();
     std::size_t frames = 0;
     for (const Source& source : sources) {
         frames += audit(source, [&](const Frame* frame, const Finding& finding) {
-            if (finding.check < Check::voice || !unmet.contains(limitOf(source, frame, finding)))
-                ADD_FAILURE() << describe(source, frame, finding);
+            ADD_FAILURE() << describe(source, frame, finding);
         });
     }
     EXPECT_GT(frames, 0U);

@@ -112,16 +112,12 @@ TEST(Why, IsNotOfferedForAUsersAction) {
     EXPECT_FALSE(viewer.simulation().playback.hasCauses());
 }
 
-TEST(Why, ReplaysTheJoinThatMovedKeys) {
+TEST(Why, NeedsNoReplayForTheJoinThatMovedKeys) {
     const auto run = played("topic ring\nservers a b c\nkeys 12\nadd d\n");
     Viewer viewer(run, [](const Frame&) {});
     session::Playback& playback = viewer.simulation().playback;
-    playback.jumpTo(session::cueOfStep(*run, lesson::builtInSandbox("ring")));
-    playback.replayCauses();
-    ASSERT_TRUE(playback.explanation());
-    EXPECT_THAT(
-        session::narrateStep(*run, playback.explanation()->steps.front(), Citations::omit).what,
-        HasSubstr("d joins"));
+    EXPECT_THAT(playback.cue()->sentence, HasSubstr("d joins"));
+    EXPECT_FALSE(playback.hasCauses());
 }
 
 }  // namespace

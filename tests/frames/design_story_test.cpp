@@ -141,9 +141,8 @@ TEST(FailureCauses, AreReplayedFromTheCueOfAMetastableFailure) {
     session::Playback& playback = simulation.playback;
     EXPECT_FALSE(playback.hasCauses());
     const auto cues = simulation.run.cues().between(0, simulation.run.timeline().stepCount());
-    const auto metastable = std::ranges::find_if(cues, [](const session::Cue& cue) {
-        return cue.situation && cue.situation->spec->id.name == "metastable";
-    });
+    const auto metastable = std::ranges::find_if(
+        cues, [](const session::Cue& cue) { return cue.situation && cue.label == "Metastable"; });
     ASSERT_NE(metastable, cues.end()) << cueTableText(cues);
     playback.jumpTo(*metastable);
     ASSERT_TRUE(playback.hasCauses());

@@ -26,7 +26,7 @@ struct Frame {
 
     bool isOnStage = false;     // the presenter speaks, so the figure has the callout
     bool followsInput = false;  // the user has done something since the last frame
-    const char* screen = "";
+    std::string_view screen = {};
     bool isPhone = false;
     double pixelsPerUnit = 1;
 

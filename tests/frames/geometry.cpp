@@ -222,22 +222,25 @@ std::optional<Rect> calloutIn(const drawing::Figure& figure) {
 }
 
 // It may lie within a background, such as the inside of a ring or a chart.
-std::vector<std::string> coveredByCallout(const drawing::Figure& figure) {
-    const std::optional<Rect> callout = calloutIn(figure);
+std::vector<std::string> coveredBy(const Rect& callout, const drawing::Figure& figure) {
     std::set<std::string> covered;
-    if (!callout) return {};
     for (const Mark& mark : figure.marks) {
         if (mark.id.kind() == figures::cueCardId) continue;
         for (const Part& part : mark.parts) {
             const Painted one{&mark, &part, moved(boundsOf(part), mark.place), 0};
             if (part.style.opacity < faintest || (!part.style.fill && !part.style.stroke) ||
-                !overlap(one.rect, grown(*callout, -graze)))
+                !overlap(one.rect, grown(callout, -graze)))
                 continue;
-            if (std::holds_alternative<drawing::Text>(part.shape) || enters(one, *callout))
+            if (std::holds_alternative<drawing::Text>(part.shape) || enters(one, callout))
                 covered.insert(mark.id.key());
         }
     }
     return {covered.begin(), covered.end()};
+}
+
+std::vector<std::string> coveredByCallout(const drawing::Figure& figure) {
+    const std::optional<Rect> callout = calloutIn(figure);
+    return callout ? coveredBy(*callout, figure) : std::vector<std::string>();
 }
 
 void GeometryWatch::check(const Frame& frame, Findings& findings) {

@@ -18,6 +18,7 @@ std::vector<std::string> collisionsIn(const drawing::Figure& figure);
 
 // The box of the stage's callout, and the marks of a still figure that are under it.
 std::optional<drawing::Rect> calloutIn(const drawing::Figure& figure);
+std::vector<std::string> coveredBy(const drawing::Rect& callout, const drawing::Figure& figure);
 std::vector<std::string> coveredByCallout(const drawing::Figure& figure);
 
 // Takes the frames of one source in order.

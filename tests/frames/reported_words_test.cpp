@@ -223,7 +223,7 @@ TEST(ReportedWords, ADependencyThatAnswersNewCallsIsNotStalled) {
 
 TEST(ReportedWords, AProposerDoesNotSayThatItHeardFewerRepliesThanArrived) {
     EXPECT_THAT(lastScreenOf("topic paxos\npropose P1 x\nsettle"),
-                AllOf(HasSubstr("counted 2 of 3"), Not(HasSubstr("heard 2 of 3"))));
+                AllOf(HasSubstr("counted 2, needs 2"), Not(HasSubstr("heard 2"))));
 }
 
 TEST(ReportedWords, TheRateThatTrippedABreakerStaysWhileItIsOpen) {
@@ -246,7 +246,7 @@ TEST(ReportedWords, TheRateThatTrippedABreakerStaysWhileItIsOpen) {
 
 TEST(ReportedWords, ASettledTallyCountsLaterAcks) {
     const std::string script = "topic raft\nservers 3\ntimeout S1\nsettle\nrequest S1 x=1\nsettle";
-    EXPECT_THAT(lastScreenOf(script), HasSubstr("3 of 3: committed"));
+    EXPECT_THAT(lastScreenOf(script), HasSubstr("3 copies: committed"));
 }
 
 TEST(ReportedWords, AJointCommitShowsBothMajorities) {
@@ -258,7 +258,8 @@ given S2 term=2 log=1,2 commit=2
 given S3 term=2 log=1,2 commit=2
 add S4 without=S1
 run until S1.commit = 3)";
-    EXPECT_THAT(lastScreenOf(script), AllOf(HasSubstr("of 3 old"), HasSubstr("of 3 new")));
+    EXPECT_THAT(lastScreenOf(script),
+                AllOf(HasSubstr("old: 2, needs 2"), HasSubstr("new: 2, needs 2")));
 }
 
 TEST(ReportedWords, ABrokenHealthCheckIsNotMarkedAsPassed) {
@@ -295,9 +296,9 @@ TEST(ReportedWords, APreVoteIsNeitherAVoteNorATimeout) {
 }
 
 TEST(ReportedWords, AProposerCountsRepliesRatherThanAcceptances) {
-    EXPECT_THAT(
-        screensOf("topic paxos\nquorum1 3\nquorum2 1\npropose P1 x", 40),
-        AllOf(somewhere("0 of 3 counted"), nowhere("0 of 3 accepted"), nowhere("proves nothing")));
+    EXPECT_THAT(screensOf("topic paxos\nquorum1 3\nquorum2 1\npropose P1 x", 40),
+                AllOf(somewhere("counted 0, needs 1"), nowhere("accepted 0"), nowhere("0 accepted"),
+                      nowhere("proves nothing")));
 }
 
 TEST(ReportedWords, AnOutbidMultiPaxosLeaderIsStale) {

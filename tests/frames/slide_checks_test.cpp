@@ -39,7 +39,7 @@ TEST(SlideTitles, NeedTheTimerMessageLogOrServerThatTheyName) {
     EXPECT_THAT(undrawnIn("AppendEntries", "panels: [logs]"), ElementsAre(HasSubstr("'Append")));
     EXPECT_THAT(undrawnIn("AppendEntries", "panels: [space-time]"), IsEmpty());
 
-    EXPECT_THAT(undrawnIn("The log", "panels: [cluster]"), ElementsAre(HasSubstr("'log'")));
+    EXPECT_THAT(undrawnIn("The log", "panels: [states]"), ElementsAre(HasSubstr("'log'")));
     EXPECT_THAT(undrawnIn("The log", "panels: [logs]"), IsEmpty());
 
     EXPECT_THAT(undrawnIn("S4 follows", "panels: [states]"), ElementsAre(HasSubstr("'S4'")));

@@ -10,6 +10,7 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "frames/geometry.h"
+#include "frames/viewer.h"
 #include "lesson/stopwatch.h"
 #include "session/stage/presenter.h"
 
@@ -36,16 +37,22 @@ std::string withoutSpaces(std::string text) {
     return text;
 }
 
-// Labels are fragments. Only the callout has a whole sentence, and it has the cue's.
-void checkVoice(const Frame& frame, Findings& findings) {
+// Only the callout tells what happens, and it has the cue's sentence. Any other sentence is a
+// legend, which is there from the first frame on.
+void checkVoice(const Frame& frame, std::optional<std::set<std::string>>& legends,
+                Findings& findings) {
     constexpr std::size_t minSentenceWords = 6;
+    const bool isFirst = !legends;
+    if (isFirst) legends.emplace();
     std::string callout;
     for (const drawing::Mark& mark : frame.figure.marks) {
         const std::string words = joinedText(mark);
         if (mark.id.key() == figures::cueCardId) {
             callout += words;
         } else if (words.ends_with('.') && lesson::countWords(words) >= minSentenceWords) {
-            findings.push_back({Check::voice, fmt::format("{} also narrates", mark.id.key())});
+            if (isFirst) legends->insert(words);
+            if (!legends->contains(words))
+                findings.push_back({Check::voice, mark.id.key() + " also narrates: " + words});
         }
     }
     const bool hasSentence =
@@ -60,19 +67,45 @@ double gapBetween(const drawing::Rect& a, const drawing::Rect& b) {
                       std::max({0.0, a.y - b.bottom(), b.y - a.bottom()}));
 }
 
+// Whether a callout of this size fits within reach of the subject, with a margin for passing
+// tokens.
+bool hasFreePlace(const Frame& frame, drawing::Size size, const drawing::Rect& subject,
+                  double reach) {
+    constexpr double pitch = 12;
+    constexpr double margin = 20;
+    const drawing::Figure shown = at(frame.figure, frame.time.count());
+    const drawing::Rect screen{0, 0, shown.size.width, shown.size.height};
+    for (int row = 1; row * pitch < screen.height; ++row) {
+        for (int column = 1; column * pitch < screen.width; ++column) {
+            const drawing::Rect place{column * pitch, row * pitch, size.width, size.height};
+            if (gapBetween(place, subject) < reach - margin &&
+                contains(screen, grown(place, pitch)) &&
+                coveredBy(grown(place, margin), shown).empty())
+                return true;
+        }
+    }
+    return false;
+}
+
+// The design gives the distance for a window of 1366 by 768. With less space or larger text, the
+// callout may be farther only if it would otherwise cover something.
 void checkDistance(const Frame& frame, const drawing::Rect& callout, Findings& findings) {
-    const drawing::Mark* subject =
+    const drawing::Mark* mark =
         subjectOf(frame.figure, session::cardOf(*frame.cue, frame.run->setup()));
-    if (!subject) {
-        findings.push_back({Check::distance, "“" + frame.sentence() + "” points at nothing"});
+    if (!mark) {
+        // Without an event or a named subject, it is about the whole run: "The run starts here."
+        if (frame.cue->event || !frame.cue->subjects.empty())
+            findings.push_back({Check::distance, "“" + frame.sentence() + "” points at nothing"});
         return;
     }
-    const double pixels =
-        frame.pixelsPerUnit * gapBetween(callout, boundsOf(at(*subject, frame.time.count())));
-    if (pixels > maxPixelsToSubject)
-        findings.push_back(
-            {Check::distance, fmt::format("“{}” is {:.0f} px from {}", frame.sentence(), pixels,
-                                          subject->id.key())});
+    const drawing::Rect subject = boundsOf(at(*mark, frame.time.count()));
+    const double reach = maxPixelsToSubject / figures::screenScale;
+    const double gap = gapBetween(callout, subject);
+    if (gap <= reach || (frame.screen != windowScreen.name &&
+                         !hasFreePlace(frame, {callout.width, callout.height}, subject, reach)))
+        return;
+    findings.push_back({Check::distance, fmt::format("“{}” is {:.0f} px from {}", frame.sentence(),
+                                                     gap * frame.pixelsPerUnit, mark->id.key())});
 }
 
 }  // namespace
@@ -124,7 +157,7 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
 
 void StageWatch::check(const Frame& frame, Findings& findings) {
     if (!frame.isOnStage) return;
-    checkVoice(frame, findings);
+    checkVoice(frame, legends_, findings);
     checkTiming(frame, findings);
     checkLayout(frame, findings);
     const std::optional<drawing::Rect> before = std::exchange(callout_, calloutIn(frame.figure));
@@ -132,7 +165,7 @@ void StageWatch::check(const Frame& frame, Findings& findings) {
     if (const std::size_t words = lesson::countWords(frame.sentence()); words > maxWords)
         findings.push_back(
             {Check::length, fmt::format("“{}” has {} words", frame.sentence(), words)});
-    if (!frame.isPhone) checkDistance(frame, *callout_, findings);
+    if (!frame.isPhone && frame.beginsCue) checkDistance(frame, *callout_, findings);
     if (!frame.beginsCue && before && before != callout_)
         findings.push_back({Check::callout, "“" + frame.sentence() + "” moves"});
     if (!contains(drawing::Rect{0, 0, frame.figure.size.width, frame.figure.size.height},

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "frames/frame.h"
@@ -22,6 +23,7 @@ private:
     std::string sentence_;  // in the previous frame
     double since_ = 0;      // when it appeared, or when the last one went
     double seconds_ = 0;
+    std::optional<std::set<std::string>> legends_;
     std::optional<drawing::Rect> callout_;
     std::map<std::string, drawing::Rect> nodes_;
 };

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // tell_stories FOLDER TOPIC/sandbox.yaml [SCENARIO...] plays a sandbox file's scenarios. It prints
-// their cues and their problems, and saves the picture of each in FOLDER.
+// their cues and the audit's findings, and saves the picture of each in FOLDER.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <set>
 
@@ -63,15 +64,16 @@ int tellStories(const fs::path& folder, const fs::path& path, const std::set<std
         printStory(folder, topic, content, i);
         for (const std::string& problem : problemsOfScenario(topic, content, i))
             report(problem);
-        Sources sources{actionsSource(topic, content, i)};
-        for (const Screen& screen : allScreens)
-            sources.push_back(storySource(topic, content, i, screen));
-        for (const Source& story : sources) {
-            audit(story, [&](const Frame* frame, const Finding& finding) {
-                report(describe(story, frame, finding));
-                if (frame) savePicture(folder / fmt::format("problem{}.svg", problems), *frame);
-            });
-        }
+    }
+    for (const Source& story : everythingOf(topic)) {
+        const auto isOfScenario = [&](const std::string& id) {
+            return (story.name + '/').find('/' + id + '/') != std::string::npos;
+        };
+        if (!ids.empty() && std::ranges::none_of(ids, isOfScenario)) continue;
+        audit(story, [&](const Frame* frame, const Finding& finding) {
+            report(describe(story, frame, finding));
+            if (frame) savePicture(folder / fmt::format("problem{}.svg", problems), *frame);
+        });
     }
     return problems == 0 ? 0 : 1;
 }

@@ -115,7 +115,8 @@ double Viewer::watchWhile(double seconds, const std::function<bool()>& continues
         const std::vector<figures::MovingStep>& moving = frame_.view.state.animation.steps;
         const bool isHeavy = moving.size() > heavyTrafficSteps;
         const bool isHurried =
-            !moving.empty() && moving.back().seconds > session::longestMotionSeconds;
+            !moving.empty() && (moving.back().seconds > session::longestMotionSeconds ||
+                                simulation_.playback.hurry() > 1);
         const double tick = frameSeconds / (isHeavy || isHurried ? 4 : frame_.hasCollision ? 2 : 1);
         simulation_.playback.tick(tick);
         frame_.seconds += tick;

@@ -174,7 +174,7 @@ TEST(QuizItems, ClickBecomesAChoiceAmongTheLabeledServers) {
 
 TEST(QuizItems, TheDiagramShowsNeitherTheOutcomeNorHiddenFacts) {
     const std::vector<Item> items = sampleItems();
-    EXPECT_THAT(items.at(0).diagram.description.text, HasSubstr("Oslo, term 0, follower"));
+    EXPECT_THAT(items.at(0).diagram.description.text, HasSubstr("Oslo, follower, term 0"));
     EXPECT_THAT(items.at(0).diagram.description.text, Not(HasSubstr("candidate")));
     EXPECT_THAT(items.at(1).diagram.description.text, HasSubstr("term 1"));
     EXPECT_THAT(items.at(2).diagram.description.text, Not(HasSubstr("term 1")));

@@ -277,8 +277,8 @@ TEST_F(Commands, SayWhyTheyAreNotPossible) {
     EXPECT_THAT(perform("back"), HasSubstr("start of the run"));
     EXPECT_THAT(perform("start"), HasSubstr("start of the run"));
     EXPECT_EQ(perform("next"), "");
-    EXPECT_THAT(perform("why"), HasSubstr("once there is one"));
-    EXPECT_THAT(perform("causes"), HasSubstr("once there is one"));
+    EXPECT_THAT(perform("why"), HasSubstr("no sentence to explain"));
+    EXPECT_THAT(perform("causes"), HasSubstr("no sentence to explain"));
     EXPECT_EQ(perform("end"), "");
     EXPECT_TRUE(timeline().atTip());
     EXPECT_THAT(perform("end"), HasSubstr("end of the run"));

@@ -12,6 +12,7 @@
 
 #include "figures/breaker/editing.h"
 #include "figures/breaker/health.h"
+#include "figures/cue_space.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/still_panel.h"
 
@@ -413,6 +414,7 @@ private:
     }
 
     void addRule() {
+        if (std::ranges::count(scene_.view.hiddenNotation, commentaryNotation) > 0) return;
         const bool isInTray = lanes_.front().gate.guard && lanes_.front().gate.trayHeight > 0;
         const bool isBusy = scene_.view.animation.isFullSpeed;
         Phrase rule = nextRuleOf(scene_, world_.shown);

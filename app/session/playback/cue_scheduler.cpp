@@ -11,7 +11,7 @@
 namespace lockstep::session {
 namespace {
 
-// After so many steps without a cue, everything is news again.
+// After so many steps without a cue, everything may be told once more.
 constexpr Step quietSteps = 300;
 
 // The indexes of the notes that the current branch passes.
@@ -127,9 +127,11 @@ bool CueScheduler::readStep() {
     ++step_;
 
     const bool isQuiet = (step_ - (cues_.empty() ? 0 : cues_.back().step)) % quietSteps == 0;
-    if (isQuiet || next != byClock) {
-        told_.clear();
-        finder_.forgetTellings();
+    if (next != byClock) told_.clear();
+    if (isQuiet) {
+        for (auto& [kind, told] : told_)
+            told.times = std::min(told.times, maxTellings - 1);
+        finder_.allowAnotherTelling();
     }
     const SituationPointer situation = finder_.read(step_, *world_, events_, next == byClock);
     if (situations_.empty() || situations_.rbegin()->second != situation)
@@ -209,7 +211,13 @@ bool CueScheduler::addAction(const SituationPointer& begun) {
         return false;
     addEvent(*main, Cue::Source::action);
     // One of the topic's own actions is told by what it does.
-    cues_.back().answersAction = !awaited_ && !begun && !isSharedEvent(*main->kind);
+    Cue& cue = cues_.back();
+    cue.answersAction = !awaited_ && !begun && !isSharedEvent(*main->kind);
+    if (!awaited_ && !begun && !cue.answersAction && step_ == timeline_.stepCount() &&
+        !world_->next()) {
+        cue.sentence += " Nothing else happens until you act.";
+        cue.answersAction = true;
+    }
     return true;
 }
 
@@ -273,22 +281,26 @@ bool CueScheduler::addEvents(const SituationPointer& begun) {
     if (std::ranges::any_of(worthy, isDecisionEvent))
         std::erase_if(worthy, [](const Event& one) { return one.kind == &network::lost; });
     const Event* main = mainEvent(worthy);
+    if (!main) return false;
     // A situation replaces the event that begins it, unless it is the trouble that a milestone
     // causes.
-    if (!main) return false;
     const bool isReplaced = begun && !(begun->lasts() && begun->ink() == drawing::Ink::no &&
                                        main->kind->weight == Weight::milestone);
+    // Of two milestones in one step, each gets its own cue.
+    const auto isMilestone = [](const Event& one) { return one.kind->weight == Weight::milestone; };
+    const Event* last = main;
+    for (const Event& other : worthy)
+        if (&other > main && isMilestone(other) && other.kind != main->kind) last = &other;
     const auto isEarlierDecision = [&](const Event& other) {
-        return &other < main && other.kind != main->kind &&
-               other.kind->weight == Weight::milestone &&
-               !(isReplaced && other.kind == begun->event.kind);
+        return &other < last && other.kind != last->kind && isMilestone(other) &&
+               !(isReplaced && other.kind == begun->event.kind && last == main);
     };
     if (const auto first = std::find_if(worthy.rbegin(), worthy.rend(), isEarlierDecision);
         first != worthy.rend()) {
-        addEvent(*first, Cue::Source::event);
+        addEvent(last == main ? *first : *main, Cue::Source::event);
         cues_.back().isFirstOfTwo = cues_.back().isBeforeSending = true;
     }
-    if (!isReplaced) addEvent(*main, Cue::Source::event);
+    if (!isReplaced) addEvent(*last, Cue::Source::event);
     return !isReplaced;
 }
 

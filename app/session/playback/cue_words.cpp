@@ -58,6 +58,9 @@ Cue cueOfEvent(const Event& event, const Events& related, const AnyWorld& world,
     cue.sentence = fillWording(wording.sentences, event, related, setup);
     cue.reason = fillWording(wording.reasons, event, related, setup);
     if (cue.sentence.empty()) cue.sentence = own.what;
+    if (cue.reason.empty() && isSharedEvent(*event.kind))
+        cue.reason = fillWording(wordingOf(event, lesson::builtInSandbox({})).reasons, event,
+                                 related, setup);
     if (cue.reason.empty()) cue.reason = own.why;
     if (lesson::countWords(cue.sentence) > maxCueWords && brief.headline != cue.sentence)
         cue.reason = std::exchange(cue.sentence, brief.headline);

@@ -13,17 +13,19 @@
 namespace lockstep::session {
 namespace {
 
-// From the current step on, and at most `last`.
-Step lastStepWhile(const std::string& text, const Timeline& timeline, Step last) {
+// The last step, from the current one on and at most `last`, of which a steady cue is still true.
+Step lastStepWhileTrue(const Cue& cue, const Timeline& timeline, Step last) {
     std::vector<Fault> ignored;  // reading the script has reported them
-    const auto condition = script::readExpression(text, 1, ignored);
+    const auto condition = script::readExpression(cue.options.condition, 1, ignored);
     StepTrace trace(timeline, timeline.step());
     const auto facts = [&](const Glob& glob, const FactSink& sink) {
         if (glob.matches("time")) sink("time", Value(trace.world().now()));
         trace.world().visitFacts(glob, sink);
     };
-    while (condition && trace.last() < last && trace.extend())
-        if (!condition->holds(facts)) return trace.last() - 1;
+    while (trace.last() < last && trace.extend())
+        if (cue.situation ? !cue.situation->holds(trace.world())
+                          : condition && !condition->holds(facts))
+            return trace.last() - 1;
     return last;
 }
 
@@ -164,8 +166,8 @@ void Playback::continueAfter(const std::function<void()>& work) {
     if (before == Mode::paused || run_.sharedTimeline() == old) return;
     // A run that goes on gets its answer. At the start, the user may want to change more.
     if (timeline().step() > 0 && run_.shownTime() >= shown) return next();
-    jumpTo({Cue::Source::step, timeline().branch(), timeline().step(), run_.shownTime(),
-            "The run starts over with your change."});
+    jumpTo({Cue::Source::answer, timeline().branch(), timeline().step(), run_.shownTime(),
+            "The run starts over with your change. Choose Next to see its effect."});
 }
 
 // --- Legs ---------------------------------------------------------------------------------------
@@ -309,7 +311,7 @@ void Playback::keepRunning() {
     // Next still has something to show.
     for (Step step = here + 1; isSteady && step <= last; ++step)
         if (run_.cues().situationAt(step) != situation) last = step - 1;
-    if (!isSteady) last = lastStepWhile(cue_->options.condition, timeline(), last);
+    last = lastStepWhileTrue(*cue_, timeline(), last);
     Cue end{Cue::Source::step, timeline().branch(), std::max(last, here), run_.shownTime()};
     if (action != actions.end() && last + 1 == *action) end.time = timeline().timeAt(*action);
     std::vector<Beat> beats = evenBeats(timeline(), here, run_.shownTime(), end, pace());
@@ -366,7 +368,8 @@ bool Playback::spend(double& seconds) {
 }
 
 void Playback::travel(double seconds) {
-    constexpr Step stepsPerFrame = 400;
+    // A frame that is late catches up, but only so far.
+    const auto stepsPerFrame = static_cast<Step>(std::clamp(seconds * 24'000, 400.0, 4000.0));
     constexpr double clockRedrawSeconds = 0.05;
     const Step from = timeline().step();
     const bool wasMoving = clock_.isMoving();
@@ -394,12 +397,6 @@ void Playback::travel(double seconds) {
     const auto span = static_cast<double>((beat.until - beat.time).count());
     run_.showTime(isOver ? beat.until : beat.time + Duration(std::llround(span * share)));
 
-    // A steady cue's condition can fail sooner than the table knows.
-    if (cue_ && cue_->situation && timeline().step() != from &&
-        !cue_->situation->holds(timeline().world())) {
-        mode_ = std::max(mode_, Mode::advancing);
-        return moveOn();
-    }
     const bool isEven = !cue_ && mode_ == Mode::playing && !speed.isGuided() && run_.canStep();
     if (isOver && !isEven) clock_.wait(seconds);
     if (isOver && isEven) {

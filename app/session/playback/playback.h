@@ -69,6 +69,8 @@ public:
     // Tokens finish their way after a pause or a single step, so that a paused picture is a still.
     bool isAnimating() const;
     bool isMoving() const { return leg_ || clock_.isMoving(); }  // false while Play rests
+    // How much faster than usual the tokens move, so that the next cue comes in time.
+    double hurry() const { return leg_ ? leg_->hurry : 1; }
     void tick(double seconds);
     const figures::Animation& animation() const { return clock_.animation(); }
     // See TopicFigures for both.

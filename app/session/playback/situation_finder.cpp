@@ -69,7 +69,7 @@ SituationPointer SituationFinder::read(Step step, const AnyWorld& world, const E
     if (world.serverCount() > maxServers) return nullptr;
     step_ = step;
     stepsByClock_ = isByClock ? stepsByClock_ + 1 : 0;
-    if (!isByClock) forgetTellings();
+    if (!isByClock) tellings_.clear();
     const Step pause = pauseBetweenChecks();
     if (pause == 0 || step >= nextCheck_) {
         std::erase_if(lasting_, [&](const auto& one) { return !stillLasts(*one, world); });
@@ -90,6 +90,11 @@ SituationPointer SituationFinder::read(Step step, const AnyWorld& world, const E
         }
     }
     return told || lasting_.empty() ? told : lasting_.back();
+}
+
+void SituationFinder::allowAnotherTelling() {
+    for (auto& [spec, times] : tellings_)
+        times = std::min(times, maxTellings - 1);
 }
 
 bool SituationFinder::stillLasts(const Situation& situation, const AnyWorld& world) {

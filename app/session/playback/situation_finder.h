@@ -18,8 +18,7 @@ public:
     // Takes the world after a step. Returns the situation that begins there, or else the latest
     // that still lasts, or null.
     SituationPointer read(Step step, const AnyWorld& world, const Events& events, bool isByClock);
-    // Lets each situation be news again.
-    void forgetTellings() { tellings_.clear(); }
+    void allowAnotherTelling();
 
 private:
     using Spec = lesson::Sandbox::Situation;

@@ -26,9 +26,11 @@ NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time
 
 void fitDiagram(figures::View& view, const Timeline& timeline, const NoteOptions& note,
                 bool hasCallout) {
-    if (hasCallout) view.size.height -= figures::cueStripHeight(view.size);
     view.state.hiddenNotation = note.hidden;
+    if (hasCallout) view.state.hiddenNotation.emplace_back(figures::commentaryNotation);
+    view.hasCueSpace = hasCallout && !SecondLane::branchOf(note, timeline);
     if (!SecondLane::branchOf(note, timeline)) return;
+    if (hasCallout) view.size.height -= figures::cueStripHeight(view.size);
     view.size = SecondLane::sizeOfEach(view.size);
     // Both lanes must have the same layout.
     view.state.reserved = {};

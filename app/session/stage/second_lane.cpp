@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "drawing/transform.h"
+#include "figures/cue_space.h"
 #include "figures/view.h"
 #include "kernel/timeline_copy.h"
 
@@ -60,6 +61,7 @@ void SecondLane::addTo(drawing::Figure& figure, const figures::TopicFigures& top
     view.minScale = 1;
     view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
     view.state.hiddenNotation = note.hidden;
+    view.state.hiddenNotation.emplace_back(figures::commentaryNotation);
     const bool isBelow = areStacked(frameWidth);
     const drawing::Point offset =
         isBelow ? drawing::Point{0, own.height + laneTitleHeight} : drawing::Point{own.width, 0};
