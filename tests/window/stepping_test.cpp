@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QSignalSpy>
 
+#include "session/sandbox/current_rule.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/panels/code_panel.h"
@@ -33,6 +34,7 @@ TEST_F(Stepping, EveryKeyForAStepIsAStep) {
 }
 
 TEST_F(Stepping, AfterAClickOnAButtonTheSpaceBarPlays) {
+    window->look().setReducedMotion(false);
     QAbstractButton* button = workspace().transport().stepButton();
     button->setFocus(Qt::TabFocusReason);
     QTest::keyClick(button, Qt::Key_Space);
@@ -75,6 +77,18 @@ TEST_F(Stepping, MilestonesStartAndEndHaveKeys) {
     EXPECT_EQ(step(), 0u);
     key(Qt::Key_End);
     EXPECT_EQ(step(), session().timeline().stepCount());
+}
+
+TEST_F(Stepping, SkippingTheMotionToAnUnrecordedCueShowsItsRule) {
+    window->look().setReducedMotion(false);
+    const std::optional<session::Cue> next = session().playback().nextCue();
+    ASSERT_TRUE(next && next->step > session().timeline().stepCount());
+    key(Qt::Key_Right);
+    EXPECT_EQ(sentence(), QString());
+    key(Qt::Key_Right);
+    EXPECT_EQ(sentence().toStdString(), next->plainSentence());
+    EXPECT_TRUE(std::ranges::any_of(session::currentRule(session().simulation()).lines,
+                                    &session::RuleView::Line::isHighlighted));
 }
 
 TEST_F(Stepping, SpacePlaysAndPausesAndTheSpeedHasKeys) {
@@ -135,8 +149,12 @@ TEST_F(Stepping, TheHandleMovesBackOnlyWhenThePageTurns) {
 
 TEST_F(Stepping, ClickingAnUpcomingMilestoneGoesThere) {
     window::TimelineStrip& strip = workspace().strip();
+    EXPECT_TRUE(strip.currentView().milestones.empty()) << "only a scenario knows its future";
+    window->startTopic(*catalog.find("raft"));
+    settle();
+    ASSERT_FALSE(strip.currentView().milestones.empty());
     const Step target = strip.currentView().milestones.back().step;
-    ASSERT_GT(target, session().timeline().stepCount());
+    ASSERT_GT(target, step());
     const QPoint nearby(static_cast<int>(strip.placeOf(target)) + 4, strip.height() / 2);
     QTest::mouseClick(&strip, Qt::LeftButton, Qt::NoModifier, nearby);
     EXPECT_EQ(step(), target);

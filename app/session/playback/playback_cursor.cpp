@@ -31,7 +31,8 @@ std::size_t countReached(std::span<const Cue> cues, const Cue* shown, Step step,
 
 const Cue* Playback::cue() const {
     if (!cue_ && run_.hasTimeline() && !leg_ && !clock_.isMoving()) cue_ = cueHere();
-    return cue_ ? &*cue_ : nullptr;
+    // Observers hear of the moves on the way to a cue, whose step may not even be recorded yet.
+    return cue_ && cue_->step <= timeline().step() ? &*cue_ : nullptr;
 }
 
 Cue Playback::cueHere() const {
