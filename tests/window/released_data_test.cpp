@@ -188,7 +188,7 @@ TEST_F(ReleasedData, Version050KeepsItsSettingsRunsAndDraft) {
     EXPECT_DOUBLE_EQ(session().playback().speed.value(), 0.01);
 
     settle();
-    click(buttonIn(window.get(), u"Set up"_s));
+    entry(settingsMenu(), u"Set up"_s)->trigger();
     ASSERT_TRUE(session().isSettingUp());
     const session::FactTable draft(session().shownTimeline()->moment());
     EXPECT_EQ(draft.find("S1.terms")->value, "1 2 2");
@@ -360,7 +360,7 @@ TEST_F(ReleasedData, ABookmarkResumesItsStateAfterItsScenarioIsRewrittenOrDelete
             window->startTopic(*catalog.find("raft"));
             if (!isOld) {
                 ASSERT_EQ(session().sandbox().openScenario(0), "");
-                while (step() < 9)
+                while (step() < session().sandbox().openingStep() + 9)
                     session().run().step();
                 window->close();
                 EXPECT_THAT(readFile(bookmarkOf("raft")), ::testing::HasSubstr("\ntopic raft\n"));

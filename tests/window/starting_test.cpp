@@ -222,7 +222,9 @@ TEST_F(Starting, ARunThatContinuesAfterAnEditIsNotOffered) {
     const Step before = session().timeline().step();
     session().diagram().click("add-node");
     session().diagram().submitForm();
-    EXPECT_EQ(session().timeline().step(), before + 1);
+    const Timeline& run = session().timeline();
+    EXPECT_EQ(run.manualStepsOn(run.branch()).back(), before + 1);
+    EXPECT_GT(run.step(), before);
     settle();
     EXPECT_FALSE(window->lastRuns().offer().isVisible());
 }

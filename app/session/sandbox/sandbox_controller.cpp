@@ -140,7 +140,14 @@ std::string SandboxController::changeHeader(const figures::Edit& edit, bool mayR
         if (canEditStart()) {
             error = editStart(edit.change);
         } else if (extended) {
+            // The run must not move on before the actions, which get their own answer.
+            const bool isStepping = playback_.mode() == Playback::Mode::paused;
+            playback_.pause();
             replaceRun(extended, true);
+            if (!isStepping) {
+                playback_.jumpTo(
+                    {Cue::Source::step, extended->branch(), extended->step(), run_.shownTime()});
+            }
         } else if (mayRestart) {
             error = restart(edit.change);
         } else {

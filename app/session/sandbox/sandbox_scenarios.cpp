@@ -147,6 +147,7 @@ std::string SandboxController::openScenario(std::size_t index) {
 }
 
 std::string SandboxController::open(const TopicInterface& topic, std::size_t index) {
+    if (index >= contentOf(topic).scenarios.size()) return "This scenario no longer exists.";
     std::vector<Fault> faults;
     const auto source =
         script::readScript(contentOf(topic).scenarios[index].script.text, run_.catalog(), faults);
