@@ -50,7 +50,7 @@ TEST_F(Keys, StandInTheManualAsTheWindowHasThem) {
                 there.push_back(rowOf(command));
         }
     }
-    EXPECT_EQ(written, there);
+    EXPECT_THAT(written, ::testing::ElementsAreArray(there));
 }
 
 }  // namespace

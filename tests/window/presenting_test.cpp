@@ -166,8 +166,11 @@ TEST_F(Presenting, AWhatIfAlwaysShowsTheWayBack) {
 TEST_F(Presenting, ALiveRunHasMilestoneKeysAndControlsThatFade) {
     presentRun();
     const auto* toolbar = wall().findChild<window::PresentationToolbar*>();
-    press(Qt::Key_Right);
-    press(Qt::Key_Right);
+    for (int cue = 0; cue < 5 && fact("leaders") == "none"; ++cue) {
+        const std::string next = session().playback().nextCue()->plainSentence();
+        press(Qt::Key_Right);
+        EXPECT_EQ(words(), next);
+    }
     EXPECT_NE(fact("leaders"), "none");
     EXPECT_FALSE(toolbar->isVisible());
     QTest::mouseMove(wall().windowHandle(), {33, 44});

@@ -192,7 +192,9 @@ bool allowsQuickAction(const figures::Control& control, const Simulation& simula
     const Action action = control.quickAction->action.in(timeline.setup());
     if (!timeline.world().refusal(action).empty()) return false;
     const LessonFlow& flow = simulation.flow;
-    if (flow.isPresenting() || !(flow.showsLessonDiagram() || flow.isInGoal())) return true;
+    // On a slide, a click that was meant to advance must not change the run.
+    if (flow.isPresenting()) return !flow.isOnPage();
+    if (!flow.showsLessonDiagram() && !flow.isInGoal()) return true;
     const auto& guide = simulation.diagram.formGuide;
     const lesson::Goal* goal = guide ? guide().goal : nullptr;
     if (!goal) return false;

@@ -106,6 +106,11 @@ void PresentationWindow::addBars() {
     toolbar_ = new PresentationToolbar(*this, panelLook_, this);
     toolbar_->stackUnder(cover_);
     toolbar_->followPointer();
+    // The toolbar lies where a live run's callout may appear.
+    connect(&session_, &Session::cueChanged, this, [this] {
+        if (words_->isLive() && session_.presenter().cue() && !toolbar_->isUnderPointer())
+            toolbar_->hide();
+    });
     menuMargin_->isSuspended = [this] { return toolbar_->isUnderPointer(); };
 }
 

@@ -33,6 +33,14 @@ void PresentationText::refresh(const Options& options) {
     update();
 }
 
+// A note's sentence is in the diagram's callout, and not among the slide's blocks.
+QString PresentationText::words() const {
+    QStringList parts{QString::fromStdString(slides::plainText(slide().blocks))};
+    if (slide().cue) parts << QString::fromStdString(slide().cue->plainSentence());
+    parts.removeAll(QString());
+    return parts.join(u'\n');
+}
+
 void PresentationText::setOutline(std::optional<drawing::Rect> area) {
     outline_ = area;
     update();

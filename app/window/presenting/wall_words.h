@@ -21,7 +21,7 @@ public:
 
     void refresh(const Options& options);
     // The slide's whole text, for screen readers.
-    QString words() const { return QString::fromStdString(slides::plainText(slide().blocks)); }
+    QString words() const;
     QRect toWidget(const drawing::Rect& area) const;
     // Marks an area of the slide on screen, but not in copies of it.
     void setOutline(std::optional<drawing::Rect> area);
