@@ -228,6 +228,8 @@ Mark appearing(const Mark& mark, Time time, double share) {
 
 Mark tween(const Mark& before, const Mark& after, double share) {
     Mark result = after;
+    // The parts of a callout would slide apart, under text that has changed already.
+    if (after.id.kind() == "cue") return result;
     result.place = between(before.place, after.place, share);
     if (disturbsText(before, after)) return result;
     result.parts.clear();

@@ -206,7 +206,11 @@ void Stage::fit() {
         0.01, std::min(room.width() / figure->size.width, room.height() / figure->size.height));
     const double words = whole * leastWords_ / size::small;
     // Larger text is larger in the picture too, which then need not be seen whole.
-    const double zoom = textSize_ > 1 ? whole * std::max(1.0, textSize_ / words) : whole;
+    // A picture that scrolls anyway may grow a little more, to fill the width.
+    constexpr double maxFill = 1.2;
+    const double filling = std::min(room.width() / figure->size.width, maxFill * textSize_);
+    double zoom = whole;
+    if (textSize_ > 1 && textSize_ > words) zoom = std::max(whole * textSize_ / words, filling);
     place(zoom, QPointF(startOf(figure->size.width * zoom, room.width(), middle_.x * zoom),
                         startOf(figure->size.height * zoom, room.height(), middle_.y * zoom)));
 }
