@@ -23,7 +23,7 @@ add_library(lockstep_window STATIC
     panels/invariant_lights.cpp panels/scenario_chooser.cpp widgets/command_button.cpp
     next/asker.cpp next/card.cpp
     panels/action_bar.cpp panels/action_line.cpp panels/charts_panel.cpp panels/code_panel.cpp
-    panels/explore_page.cpp panels/fact_panels.cpp panels/cue_controls.cpp panels/header_bar.cpp
+    panels/explore_page.cpp panels/fact_panels.cpp panels/header_bar.cpp
     panels/invariant_editor.cpp
     panels/lesson_bar.cpp panels/log_panel.cpp panels/settings_menu.cpp
     panels/preset_row.cpp panels/rule_views.cpp panels/rules_panel.cpp panels/set_up_bars.cpp
@@ -41,7 +41,7 @@ add_library(lockstep_window STATIC
     widgets/announce.cpp widgets/banner.cpp widgets/message_label.cpp widgets/button_frame.cpp widgets/choice_box.cpp
     widgets/dial_editor.cpp widgets/entry_button.cpp widgets/icons.cpp widgets/plain_text.cpp
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/paragraph.cpp
-    widgets/picture_menu.cpp widgets/still_figure.cpp
+    widgets/cue_controls.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/section_page.cpp
     presenting/menu_margin.cpp presenting/presentation_bars.cpp
     widgets/save_warning.cpp widgets/double_click_guard.cpp widgets/focus_return.cpp runs/deck_dialog.cpp)

@@ -125,9 +125,15 @@ void DiagramInput::click(const QString& markId, At at) {
     const QStringList selection = stage_.selection();
     if (selection.size() > 1 && selection.contains(markId)) return openMenu(markId, at);
     focusServerOf(markId);
+    const auto position = [this] {
+        return std::pair(session_.timeline().step(), session_.playback().mode());
+    };
+    const auto before = position();
     activate(markId, at).click(markId.toStdString(), at);
-    // After a click on "+", typing edits the new cell.
     const session::DiagramController& diagram = session_.diagram();
+    // The click has done its action, and a focus ring would compete with the callout's subject.
+    if (at && !diagram.form() && position() != before) stage_.setFocusedMark({});
+    // After a click on "+", typing edits the new cell.
     if (session_.isSettingUp() && !diagram.form() && diagram.isCell(markId.toStdString()))
         stage_.setFocusedMark(markId);
 }

@@ -2,8 +2,8 @@
 #include "window/tour_panel.h"
 
 #include "lesson/start_content.h"
-#include "window/panels/cue_controls.h"
 #include "window/stage_view.h"
+#include "window/widgets/cue_controls.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {

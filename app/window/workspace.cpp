@@ -15,7 +15,6 @@
 #include "window/panels/action_line.h"
 #include "window/panels/charts_panel.h"
 #include "window/panels/code_panel.h"
-#include "window/panels/cue_controls.h"
 #include "window/panels/lesson_bar.h"
 #include "window/panels/log_panel.h"
 #include "window/panels/set_up_bars.h"
@@ -24,6 +23,7 @@
 #include "window/panels/timeline_strip.h"
 #include "window/panels/transport_bar.h"
 #include "window/stage_view.h"
+#include "window/widgets/cue_controls.h"
 #include "window/widgets/focus_return.h"
 #include "window/widgets/roles.h"
 
@@ -174,7 +174,7 @@ void Workspace::buildFoot(FormView& forms) {
 // The sandbox's row spans the window. A lesson's text has a footer of its own.
 void Workspace::placeFoot() {
     const int side = look_.pixels(width() < look_.pixels(900) ? 8 : 16);
-    stageRow_->layout()->setContentsMargins(side, look_.air(9), side, look_.air(9));
+    stageRow_->layout()->setContentsMargins(side, look_.air(6), side, look_.air(6));
     stageRow_->layout()->setSpacing(look_.pixels(8));
     cueControls_->fitInto(width());
     actionBar_->setVisible(!showsImport());

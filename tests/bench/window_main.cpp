@@ -29,12 +29,12 @@
 #include "window/compare/compare_mode.h"
 #include "window/lesson/panel.h"
 #include "window/main_window.h"
-#include "window/panels/cue_controls.h"
 #include "window/presenting/presenting.h"
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_words.h"
 #include "window/session.h"
 #include "window/stage_view.h"
+#include "window/widgets/cue_controls.h"
 #include "window/workspace.h"
 
 namespace lockstep::bench {

@@ -27,7 +27,11 @@ protected:
     }
     void startSetUp(const QByteArray& lines) {
         start(lines);
-        press(u"Set up"_s);
+        chooseSetUp();
+    }
+    void chooseSetUp() {
+        entry(settingsMenu(), u"Set up"_s)->trigger();
+        settle();
     }
 
     window::PresentationWindow* audience() { return window->presenting().audienceWindow(); }
@@ -122,6 +126,13 @@ TEST_F(Editing, F2RenamesInPlace) {
     EXPECT_EQ(window->focusWidget(), &stage());
 }
 
+TEST_F(Editing, AClickThatCrashesAServerLeavesNoFocusRing) {
+    start();
+    clickMark(u"server/S2"_s);
+    EXPECT_EQ(session().timeline().actionAt(1).verb, Verb::crash);
+    EXPECT_EQ(stage().focusedMark(), QString());
+}
+
 TEST_F(Editing, SetUpPutsTheRunAsideUntilItIsCanceled) {
     startSetUp("given S1 log=1\ncrash S3\n");
     EXPECT_EQ(stage().width(), window->width());
@@ -152,7 +163,7 @@ TEST_F(Editing, TypingOnACellEditsItAndAClickElsewhereSubmitsIt) {
 
 TEST_F(Editing, ATermTypedAfterPlusIsStillThereAfterARestart) {
     window->startTopic(*catalog.find("raft"));
-    settle();
+    openInspect();
     press(u"Set up"_s);
     clickMark(u"entry/S1/1"_s);
     typeKeys("7\r");

@@ -47,6 +47,7 @@ protected:
 };
 
 TEST_F(ImportedRuns, OpenWithoutTheSimulationsPanels) {
+    openInspect();
     for (const std::string& text : foreignFiles) {
         SCOPED_TRACE(text);
         std::vector<Fault> faults;
@@ -66,6 +67,7 @@ TEST_F(ImportedRuns, OpenWithoutTheSimulationsPanels) {
 }
 
 TEST_F(ImportedRuns, DoNotChangeTheSavedLayout) {
+    openInspect();
     openText(foreignFiles[0]);
     window->close();
     window.reset();

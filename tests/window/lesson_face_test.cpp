@@ -335,6 +335,7 @@ TEST_F(LessonFace, OffersPauseWhileStepsThatTakeNoTimePlay) {
         ASSERT_EQ(session().act(line), QString());
     const Step end = step();
     session().run().goToStart();
+    window->look().setReducedMotion(false);
     session().playback().playTo(end, 2);
     session().playback().tick(0.016);
     EXPECT_LT(step(), end);

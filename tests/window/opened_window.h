@@ -16,10 +16,10 @@
 #include "window/forms/form_view.h"
 #include "window/main_window.h"
 #include "window/panels/action_bar.h"
-#include "window/panels/cue_controls.h"
 #include "window/panels/header_bar.h"
 #include "window/stage_view.h"
 #include "window/start_page.h"
+#include "window/widgets/cue_controls.h"
 #include "window/workspace.h"
 
 namespace lockstep::testing {

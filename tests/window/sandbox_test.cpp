@@ -71,7 +71,7 @@ TEST_F(Sandbox, InspectKeepsALargeDiagramAndShowsAFewSettings) {
         EXPECT_THAT(visibleSettings(), ::testing::AllOf(::testing::Ge(1), ::testing::Le(3)));
         EXPECT_LE(sideControls(), 7);
         const lesson::Sandbox& content = session().sandbox().content();
-        int shown = 0;
+        int shown = buttonIn(&workspace().actionBar(), u"Run my program…"_s) ? 1 : 0;
         for (const lesson::Sandbox::Button& action : content.actions) {
             if (action.isInMenu) continue;
             const std::string& name = action.line.empty() ? action.verb.name : action.line.text;

@@ -165,24 +165,28 @@ TEST_F(Shell, TheCalloutTellsWhatASettingChanges) {
 TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {
     const QString rerun = u"Rerun with the change"_s;
     window->startTopic(*catalog.find("breaker"));
-    const std::string errors = fact("dial.errors");
+    const auto setting = [this](std::string_view name) {
+        for (const Setting& one : session().run().presentScenario().dials)
+            if (one.name == name) return one.value;
+        return std::string("default");
+    };
+    const std::string errors = setting("errors");
     while (fact("state") != "open")
         ASSERT_TRUE(session().run().step());
     ASSERT_EQ(entry(settingsMenu(), rerun), nullptr);
     ASSERT_EQ(session().sandbox().act("wait 7 s"), "");
-    const std::string wait = fact("dial.wait");
     session().run().step();
     QAction* button = entry(settingsMenu(), rerun);
     ASSERT_NE(button, nullptr);
     button->trigger();
     EXPECT_EQ(step(), session().sandbox().openingStep());
-    EXPECT_EQ(fact("dial.wait"), wait);
-    EXPECT_EQ(fact("dial.errors"), errors) << "the scenario's own changes stay in its script";
+    EXPECT_EQ(setting("wait"), "7 s");
+    EXPECT_EQ(setting("errors"), errors) << "the scenario's own changes stay in its script";
     EXPECT_GT(session().timeline().stepCount(), 0U);
 
     ASSERT_TRUE(session().run().undo());
     EXPECT_EQ(fact("state"), "open");
-    EXPECT_EQ(fact("dial.wait"), wait);
+    EXPECT_EQ(setting("wait"), "7 s");
 }
 
 TEST_F(Shell, ARerunThatWouldLoseAnActionIsNotOffered) {

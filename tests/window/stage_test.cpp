@@ -97,6 +97,29 @@ TEST_F(StageScreen, NextNamesTheOfferedActionAndNothingMoves) {
     EXPECT_EQ(session().sandbox().scenario(), 1U);
 }
 
+TEST_F(StageScreen, ARestingWindowStopsLayingItselfOut) {
+    struct Counter final : QObject {
+        bool eventFilter(QObject*, QEvent* event) override {
+            requests += event->type() == QEvent::LayoutRequest;
+            return false;
+        }
+        int requests = 0;
+    } counter;
+    qApp->installEventFilter(&counter);
+    const auto expectRest = [&](const char* screen) {
+        for (int turn = 0; turn < 5; ++turn)
+            settle();
+        counter.requests = 0;
+        settle();
+        EXPECT_EQ(counter.requests, 0) << screen;
+    };
+    expectRest("start page");
+    start("raft");
+    expectRest("sandbox");
+    openInspect();
+    expectRest("Inspect");
+}
+
 TEST_F(StageScreen, AClickOnADotGoesToItsSentence) {
     start("raft");
     pressNext();
@@ -140,7 +163,8 @@ TEST_F(StageScreen, TheSettingsMenuChangesSettingsAndLeadsToTheModes) {
     enter("balance");
     QMenu* algorithms = entry(settingsMenu(), u"Algorithm"_s)->menu();
     entry(algorithms, u"Least connections"_s)->trigger();
-    EXPECT_EQ(fact("dial.policy"), "least-connections");
+    EXPECT_THAT(session().run().presentScenario().dials,
+                ::testing::Contains(::testing::Field(&Setting::value, "least-connections")));
     enter("raft");
     entry(entry(settingsMenu(), u"Servers: 5"_s)->menu(), u"3"_s)->trigger();
     EXPECT_EQ(session().timeline().setup().serverCount(), 3U);

@@ -11,10 +11,10 @@
 #include "session/playback/narration.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "window/forms/form_view.h"
-#include "window/panels/cue_controls.h"
 #include "window/panels/explore_page.h"
 #include "window/panels/settings_menu.h"
 #include "window/widgets/command_button.h"
+#include "window/widgets/cue_controls.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
@@ -49,6 +49,7 @@ ActionBar::ActionBar(Session& session, const Look& look, FormView& forms, QWidge
     settings_->setToolTip(tr("Settings, more actions, Set up and Compare"));
     fillWhenShown(*flaws_->menu(), [this](QMenu& menu) { fillFlaws(menu); });
     fillWhenShown(*settings_->menu(), [this](QMenu& menu) { fillSettings(menu); });
+    pauseWhileOpen(*flaws_->menu());
     pauseWhileOpen(*settings_->menu());
     connect(&session_, &Session::runChanged, this, &ActionBar::rebuild);
     connect(&session_, &Session::askingChanged, this, &ActionBar::fit);
@@ -88,8 +89,11 @@ bool ActionBar::applies(std::size_t action) const {
 
 // The bar never wraps. Buttons that do not fit move to the Settings menu, the last action first.
 void ActionBar::fit() {
-    constexpr int mostActions = 3;
-    layout()->setSpacing(look_.pixels(6));
+    const bool hasLeading = leading_ && !leading_->isHidden();
+    const int mostActions = hasLeading ? 2 : 3;
+    // Setting it requests another layout, and that request calls this function again.
+    if (const int spacing = look_.pixels(6); spacing != layout()->spacing())
+        layout()->setSpacing(spacing);
     int room = width() + layout()->spacing();
     const auto takeRoom = [&](QPushButton* button) {
         button->setFixedHeight(stageButtonHeight(look_));
@@ -97,7 +101,7 @@ void ActionBar::fit() {
         return room >= 0;
     };
     takeRoom(settings_);
-    if (leading_ && !leading_->isHidden()) takeRoom(leading_);
+    if (hasLeading) takeRoom(leading_);
     const bool hasFlaws = builtFor_ && offersFlaws();
     int shown = 0;
     for (std::size_t i = 0; i < buttons_.size(); ++i) {

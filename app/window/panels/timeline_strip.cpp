@@ -23,11 +23,11 @@ namespace {
 
 // Vertical positions are relative to the middle of the track.
 namespace strip_layout {
-constexpr double height = 56;
+constexpr double height = 52;
 constexpr double margin = 20;
-constexpr double trackY = 28;
-constexpr double labelBaseline = -16;
-constexpr double tickBaseline = 26;
+constexpr double trackY = 26;
+constexpr double labelBaseline = -15;
+constexpr double tickBaseline = 24;
 constexpr double firstLane = 7;
 constexpr double lanePitch = 3.5;
 constexpr double diamondRadius = 6;

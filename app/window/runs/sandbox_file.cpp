@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "lesson/sandbox_checker.h"
+#include "lesson/start_content.h"
 #include "session/stage/stage_bar.h"
 #include "window/call_later.h"
 #include "window/widgets/banner.h"
@@ -52,8 +53,9 @@ bool SandboxFile::load() {
     if (std::exchange(text_, file.text) == file.text && !text_.empty()) return error_.isEmpty();
     const TopicInterface* topic = session_.catalog().find(file.folder.filename().string());
     if (!topic) {
-        return fail(text::message("{file}: its folder must be named after a topic, such as raft.",
-                                  {{"file", file.name}}));
+        return fail(text::message(
+            "{file}: its folder must be named after a topic, such as {topic}.",
+            {{"file", file.name}, {"topic", lesson::startContent().mainTopics.front()}}));
     }
     std::vector<lesson::FileFault> errors;
     lesson::checkSandboxes({file}, session_.catalog(), errors);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/panels/cue_controls.h"
+#include "window/widgets/cue_controls.h"
 
 #include <QMouseEvent>
 #include <QPainter>
@@ -21,7 +21,7 @@ using drawing::Ink;
 using namespace Qt::StringLiterals;
 
 int stageButtonHeight(const Look& look) {
-    return look.pixels(look.height() == Look::Height::usual ? 36 : 30);
+    return look.pixels(look.height() == Look::Height::usual ? 34 : 30);
 }
 
 // --- Progress -----------------------------------------------------------------------------------
