@@ -286,7 +286,13 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
     }
     const Rect target =
         subject ? targetOf(*subject, time) : around({area.center().x, area.bottom()}, {});
-    const Coverage taken(figure, time, card.keepsRunning);
+    Figure highlighted = figure;
+    if (subject) addHighlight(highlighted, std::string(subject->id.key()));
+    const Coverage taken(highlighted, time, card.keepsRunning);
+    // While the run goes on, tokens and labels may appear anywhere among the nodes.
+    Rect busy;
+    for (const Mark& mark : figure.marks)
+        if (card.keepsRunning && mark.role == Role::node) busy = united(busy, boundsOf(mark));
     Rect best;
     double lowest = std::numeric_limits<double>::infinity();
     for (const double width :
@@ -301,7 +307,8 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
                 const Rect rect{area.x + column * Coverage::cellSize,
                                 area.bottom() - box.height - row * Coverage::cellSize, box.width,
                                 box.height};
-                double cost = shapeCost + taken.costOf(grown(rect, 3));
+                double cost = shapeCost + taken.costOf(grown(rect, card.keepsRunning ? 9 : 3)) +
+                              (overlap(rect, busy) ? farCost / 2 : 0);
                 if (cost >= lowest) continue;
                 const auto [start, end] = tailOf(rect, target);
                 const double gap = distance(start, end);

@@ -52,7 +52,9 @@ Shape silhouetteOf(const Mark& mark) {
         if (part.trail <= 0 && part.key != "halo") all = united(all, boundsOf(part));
     const Part* largest = largestShapeOf(mark);
     if (!largest) return Box{grown(all, 4), 6};
-    if (mark.role == Role::link && std::holds_alternative<Path>(largest->shape)) {
+    const bool isLine =
+        mark.role == Role::link || mark.id.kind() == "channel" || mark.id.kind() == "partition";
+    if (isLine && std::holds_alternative<Path>(largest->shape)) {
         Path lines;  // a cut link has two halves
         for (const Part& part : mark.parts) {
             if (const auto* path = std::get_if<Path>(&part.shape))

@@ -182,7 +182,9 @@ PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, Size space,
     };
     PanelLayout layout = layOut(0, band);
     if (panels.empty() || hasCueBelow(space)) return layout;
-    if (PanelLayout tall = layOut(2 * gutter, 0); tall.scale > std::max(layout.scale, 1.0)) {
+    // Only a diagram that is narrower than the gutters require has all its parts near one.
+    if (panels.size() == 1 && layOut(2.5 * gutter, 0).scale > std::max(layout.scale, 1.0)) {
+        PanelLayout tall = layOut(2 * gutter, 0);
         moveAreas(tall, {gutter, 0});
         return tall;
     }

@@ -140,6 +140,17 @@ void tighten(Panel& panel) {
     }
 }
 
+void growTo(std::vector<Placement>& placements, const std::vector<Placement>& others) {
+    const auto grow = [](drawing::Size& size, drawing::Size other) {
+        size = {std::max(size.width, other.width), std::max(size.height, other.height)};
+    };
+    if (!std::ranges::equal(placements, others, {}, &Placement::dock, &Placement::dock)) return;
+    for (std::size_t i = 0; i < others.size(); ++i) {
+        grow(placements[i].minimum, others[i].minimum);
+        grow(placements[i].preferred, others[i].preferred);
+    }
+}
+
 // Graphs leave these out before their layout. This covers the panels that draw messages themselves.
 void removeUnsentMessages(drawing::Figure& figure, const Moment& moment) {
     std::erase_if(figure.marks, [&](const drawing::Mark& mark) {
@@ -353,6 +364,9 @@ Diagram diagramFor(const TopicFigures& topic, const Moment& moment, const View& 
             if (name.ends_with(tightSuffix)) tighten(panel);
         }
     }
+    for (Panel& panel : diagram.panels)
+        if (view.panelSizes && view.panelSizes->contains(panel.name))
+            growTo(panel.placements, view.panelSizes->at(panel.name));
     const auto isSpaceTime = [](const Panel& panel) { return panel.name == "space-time"; };
     if (std::count(view.panels.begin(), view.panels.end(), "space-time") > 0 &&
         std::none_of(diagram.panels.begin(), diagram.panels.end(), isSpaceTime))
@@ -405,6 +419,22 @@ ReservedSpace spaceNeeded(const TopicFigures& topic, const Timeline& run) {
             last > maxSteps ? last - maxSteps : 1, last,
             [&](Step, const AnyWorld&, const AnyWorld& after, const Events&) { include(after); });
     }
+    return largest;
+}
+
+PanelSizes largestPanelSizes(const TopicFigures& topic, const Timeline& run, const View& view) {
+    constexpr Step samples = 12;
+    PanelSizes largest;
+    const auto include = [&](Step step, const AnyWorld& before, const AnyWorld& after,
+                             const Events& events) {
+        const Moment moment{&before, &after, &events, step, after.now(), &run};
+        for (const Panel& panel : diagramFor(topic, moment, view).panels)
+            growTo(largest.try_emplace(panel.name, panel.placements).first->second,
+                   panel.placements);
+    };
+    const Step stride = run.stepCount() / samples + 1;
+    for (Step back = 0; back < run.stepCount(); back += stride)
+        run.visitSteps(run.stepCount() - back, run.stepCount() - back, include);
     return largest;
 }
 

@@ -2,6 +2,8 @@
 // The one way to build a figure, for the window, the presentation and every export.
 #pragma once
 
+#include <map>
+
 #include "figures/catalog.h"
 #include "figures/emphasis.h"
 
@@ -14,6 +16,9 @@ struct Work;
 }
 
 namespace lockstep::figures {
+
+// The placements of each panel, by its name.
+using PanelSizes = std::map<std::string, std::vector<Placement>>;
 
 struct View {
     drawing::Size size{960, 640};
@@ -39,6 +44,8 @@ struct View {
     bool collectsClaims = false;  // see drawing/claim.h
     bool isSlide = false;         // an audience cannot open tooltips
     bool hasCueSpace = false;     // keeps space free for the stage's callout
+    // Panels get at least these sizes, so that one that grows later moves nothing. May be null.
+    std::shared_ptr<const PanelSizes> panelSizes = {};
 };
 
 drawing::Figure buildFigure(const TopicFigures& topic, const Moment& moment, const View& view);
@@ -62,6 +69,9 @@ std::vector<std::string> panelsShown(const Diagram& diagram, const View& view);
 
 // The space that a run's current branch needs, for ViewState::reserved.
 ReservedSpace spaceNeeded(const TopicFigures& topic, const Timeline& run);
+
+// The most that each panel asks for on the current branch, from a sample of its steps.
+PanelSizes largestPanelSizes(const TopicFigures& topic, const Timeline& run, const View& view);
 
 // The window enlarges diagrams until their smallest text has this size, in pixels.
 inline constexpr double screenTextSize = 13;

@@ -27,6 +27,8 @@ struct Frame {
     bool isOnStage = false;     // the presenter speaks, so the figure has the callout
     bool followsInput = false;  // the user has done something since the last frame
     std::string_view screen = {};
+    bool isScenario = false;
+    std::vector<std::string> panels = {};
     bool isPhone = false;
     double pixelsPerUnit = 1;
 

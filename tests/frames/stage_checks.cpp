@@ -87,8 +87,8 @@ bool hasFreePlace(const Frame& frame, drawing::Size size, const drawing::Rect& s
     return false;
 }
 
-// The design gives the distance for a window of 1366 by 768. With less space or larger text, the
-// callout may be farther only if it would otherwise cover something.
+// Scenarios keep the design's distance in its window of 1366 by 768. With less space, larger text
+// or more nodes, the callout may be farther only if it would otherwise cover something.
 void checkDistance(const Frame& frame, const drawing::Rect& callout, Findings& findings) {
     const drawing::Mark* mark =
         subjectOf(frame.figure, session::cardOf(*frame.cue, frame.run->setup()));
@@ -101,7 +101,7 @@ void checkDistance(const Frame& frame, const drawing::Rect& callout, Findings& f
     const drawing::Rect subject = boundsOf(at(*mark, frame.time.count()));
     const double reach = maxPixelsToSubject / figures::screenScale;
     const double gap = gapBetween(callout, subject);
-    if (gap <= reach || (frame.screen != windowScreen.name &&
+    if (gap <= reach || (!(frame.isScenario && frame.screen == windowScreen.name) &&
                          !hasFreePlace(frame, {callout.width, callout.height}, subject, reach)))
         return;
     findings.push_back({Check::distance, fmt::format("“{}” is {:.0f} px from {}", frame.sentence(),
@@ -126,7 +126,8 @@ void StageWatch::checkTiming(const Frame& frame, Findings& findings) {
     since_ = frame.seconds;
 }
 
-// A node may change its shape with its role. Only a node that joins or leaves may move the others.
+// A node may change its shape with its role. Only a node or a panel that comes or goes may move the
+// others, until the picture is at rest.
 void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     constexpr double maxShift = 2;
     constexpr double maxGrowth = 1.2;
@@ -139,7 +140,10 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     }
     const auto before = std::exchange(nodes_, nodes);
     const auto nameOf = [](const auto& node) { return node.first; };
-    if (!std::ranges::equal(before, nodes, {}, nameOf, nameOf)) return;
+    const bool isChanged = std::exchange(panels_, frame.panels) != frame.panels ||
+                           !std::ranges::equal(before, nodes, {}, nameOf, nameOf);
+    if (std::exchange(isSettling_, (isSettling_ || isChanged) && !frame.isAtRest) || isChanged)
+        return;
     for (const auto& [name, now] : nodes) {
         const drawing::Rect& old = before.at(name);
         const double shift = distance(old.corner(), now.corner());

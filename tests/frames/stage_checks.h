@@ -26,6 +26,8 @@ private:
     std::optional<std::set<std::string>> legends_;
     std::optional<drawing::Rect> callout_;
     std::map<std::string, drawing::Rect> nodes_;
+    std::vector<std::string> panels_;
+    bool isSettling_ = false;
 };
 
 }  // namespace lockstep::frames

@@ -80,8 +80,8 @@ private:
     std::string noteOf(const Entry& entry) const {
         const bool isCrowded = queues_.size() > (scene_.view.needs.miniature ? 1U : 3U) ||
                                (scene_.view.animation.isFullSpeed && scene_.stride() > 1);
-        const bool explains =
-            wiring_.wire > 100 && entry.ends() && !entry.isCounted && !scene_.throttles();
+        const bool explains = wiring_.wire > 100 && queues_.size() == 1 && entry.ends() &&
+                              !entry.isCounted && !scene_.throttles();
         if (isCrowded) return {};
         if (entry.isLate) return explains ? "late: not counted" : "late";
         if (entry.kind == Kind::badRequest && explains) return "400: not counted";

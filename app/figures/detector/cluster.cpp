@@ -81,9 +81,12 @@ void addPills(Mark& mark, const ServerNotes& notes, const Rect& area) {
         if (i == 0 && notes.timer) addTimerRing(mark, "left", beside, 5.5, *notes.timer, line.ink);
         for (std::size_t part = firstPart; part < mark.parts.size(); ++part)
             mark.parts[part].reveals = line.reveals;
-        if (i + 1 == shown && shown < notes.lines.size())
-            addMuted(mark, "more", fmt::format("+{}", notes.lines.size() - shown), beside).reveals =
-                notes.placeholder.reveals;
+        if (i + 1 < shown || shown == notes.lines.size()) continue;
+        // The disc keeps links from running through the number.
+        mark.add("more-ground", Circle{beside, 9}, filled(Ink::ground)).reveals =
+            notes.placeholder.reveals;
+        addMuted(mark, "more", fmt::format("+{}", notes.lines.size() - shown), beside).reveals =
+            notes.placeholder.reveals;
     }
     if (notes.placeholder.text.empty()) return;
     addPill(mark, "unknown", notes.placeholder.text, first);

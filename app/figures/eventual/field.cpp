@@ -35,8 +35,8 @@ std::map<std::uint32_t, std::size_t> serversByWave(const core::World& world) {
 }
 
 std::string keyText(const core::World& world, bool hasNumbers) {
-    if (!hasNumbers) return "Each cell is a replica. Darker cells were reached earlier.";
-    return fmt::format("Each replica shows the {} in which the update arrived.", waveUnit(world));
+    if (!hasNumbers) return "One cell per replica, darker if it was reached earlier";
+    return fmt::format("Numbers: the {} in which the update arrived", waveUnit(world));
 }
 
 class Field {

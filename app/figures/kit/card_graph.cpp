@@ -80,6 +80,8 @@ double bracketDepth(const NodeGraph& graph, std::size_t a, std::size_t b) {
     constexpr double margin = 8;
     constexpr double nestedPitch = 9;
     const double depth = margin + nestedPitch * static_cast<double>(std::min(b - a, nestedSpans));
+    // Neighboring brackets that each skip a card overlap, so they alternate.
+    if (!graph.isFrame && b - a == 2 && a % 2 == 1) return depth + nestedPitch / 2;
     if (graph.isFrame || b - a < nestedSpans) return depth;
     const NodeGraph::Node& own = graph.nodes[a];
     double gap = graph.area.height;

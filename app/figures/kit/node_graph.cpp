@@ -234,6 +234,7 @@ private:
         std::vector<Point> spots;
         for (const Polyline& line : *graph_.borders)
             spots.insert(spots.end(), line.begin(), line.end());
+        std::erase_if(spots, [&](Point spot) { return isOnRoute(spot, nodes); });
         const auto rank = [middle = graph_.area.center()](Point spot) {
             return std::round(std::abs(spot.x - middle.x) - std::abs(spot.y - middle.y));
         };
@@ -241,6 +242,16 @@ private:
         const Rect pill = grown(around({}, pillSize("partition")), 2);
         if (const auto spot = reserve({pill.width, pill.height}, std::move(spots)))
             addPartitionLabel(figure_, *spot);
+    }
+
+    // Whether messages between two of the nodes would pass through a label there.
+    static bool isOnRoute(Point spot, const std::vector<const NodeGraph::Node*>& nodes) {
+        constexpr double clearance = 44;
+        for (std::size_t a = 0; a < std::min(nodes.size(), maxLetteredNodes); ++a)
+            for (std::size_t b = 0; b < a; ++b)
+                if (distanceToSegment(spot, nodes[a]->center, nodes[b]->center) < clearance)
+                    return true;
+        return false;
     }
 
     void addLetter(const NodeGraph::Node& node, std::size_t side) {

@@ -391,9 +391,15 @@ private:
             notes.resize(corners);
             notes.back() = {"more-notes", text::count(rest, "more delay")};
         }
+        const std::vector<Rect> taken = restingTextIn(figure_);
         for (std::size_t i = 0; i < notes.size(); ++i) {
             const Point place{i < 2 ? layout_.area.x + 2 : layout_.area.right() - 2,
                               layout_.area.bottom() - tierLineHeight * (i % 2 == 0 ? 0.5 : 1.5)};
+            const double width = textWidth(notes[i].second, size::small, Weight::medium);
+            const Rect box =
+                around(place + Point{i < 2 ? width / 2 : -width / 2, 0}, {width, size::small / 2});
+            if (std::ranges::any_of(taken, [&](const Rect& text) { return overlap(text, box); }))
+                continue;
             addMuted(addMark(figure_, notes[i].first, Role::note, Layer::labels, place,
                              notes[i].second + '.'),
                      "words", notes[i].second, {}, i < 2 ? Anchor::start : Anchor::end);

@@ -23,9 +23,10 @@ Progress requestProgress(const protocol::World& world, const Attempt& attempt, R
 PhaseStep replyStep(const protocol::World& world, const Attempt& attempt, Rung rung) {
     const Reply reply = rung == Rung::promise ? Reply::promise : Reply::acceptance;
     const int count = rung == Rung::promise ? attempt.promises : attempt.accepts;
-    const std::vector tally{
+    std::vector tally{
         heardText(world, roleLabel(world, world.proposerOf(attempt.ballot)), reply, count),
         heardText(world, {}, reply, count), shareText(world, reply, count)};
+    tally.emplace_back(std::to_string(count));
     if (count >= quorumSize(world, reply)) return {Progress::done, tally};
     if (attempt.abandoned) {
         const std::vector<Leg>& legs = attempt.of(rung);

@@ -6,6 +6,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/projector.h"
+#include "figures/cue_space.h"
 #include "figures/free_spot.h"
 #include "figures/kit/add_button.h"
 #include "figures/kit/widgets.h"
@@ -147,10 +148,14 @@ void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
         for (const drawing::Mark& mark : scene.figure.marks)
             if (mark.id.kind() == "server") nodes = united(nodes, boundsOf(mark));
         if (nodes == crowdedNodes_ || nodes.isEmpty()) return;
+        const drawing::Size size = scene.figure.size;
+        if (view_.hasCueSpace && figures::hasCueBelow(size))
+            scene.figure.size.height -= figures::cueStripHeight(size);
         for (const double width : {figures::Widgets::buttonWidth(label) + 14, height}) {
             button_ = figures::findFreeSpot(scene.figure, {width, height}, nodes);
             if (!button_.isEmpty()) break;
         }
+        scene.figure.size = size;
         crowdedNodes_ = button_.isEmpty() ? nodes : drawing::Rect{};
     }
     figures::Widgets widgets(scene.figure, &scene.controls);

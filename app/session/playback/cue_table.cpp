@@ -112,7 +112,8 @@ SituationPointer CueTable::situationBeginningAt(Step step) {
 
 std::vector<Cue> stopsBetween(CueTable& table, Step after, Step before, bool areTold) {
     constexpr std::ptrdiff_t maxSilentStops = 4;
-    if (after + 1 >= before) return {};
+    constexpr Step maxStepsWithSilentStops = 2000;
+    if (after + 1 >= before || (!areTold && before - after > maxStepsWithSilentStops)) return {};
     const std::span<const Cue> all = table.between(after + 1, before - 1);
     std::vector<Cue> stops;
     std::ranges::copy_if(all, std::back_inserter(stops), [&](const Cue& cue) {

@@ -54,8 +54,8 @@ private:
     std::uint32_t violated_ = 0;
 };
 
-// The cues strictly between two steps. Where they are not told, a recording only pauses briefly on
-// the last few.
+// The cues strictly between two steps. Where they are not told, a short recording pauses briefly on
+// the last few, and a long one on none.
 std::vector<Cue> stopsBetween(CueTable& table, Step after, Step before, bool areTold);
 
 }  // namespace lockstep::session

@@ -20,7 +20,6 @@ std::vector<Beat> traceBeats(const Timeline& timeline, Step first, Time start, c
                              const Pace& pace, Step slowStep) {
     constexpr double longestWait = 1.6;     // while no message is in flight
     constexpr double secondsByHand = 0.35;  // such steps take no time, but must be told apart
-    constexpr Step landingSteps = 8;
     double landing = 0;
     std::vector<Beat> beats{{first, start, std::max(start, to.time)}};
     StepTrace trace(timeline, first);
@@ -34,9 +33,9 @@ std::vector<Beat> traceBeats(const Timeline& timeline, Step first, Time start, c
         const figures::StepTiming timing = pace.timeStep(step.events, trace.world());
         if (step.step == slowStep || (!timing.token.empty() && timing.token == pace.followed))
             beats.back().motion = timing.slow;
-        if (step.step + landingSteps > to.step) landing = std::max(landing, timing.fast);
+        landing = std::max(landing, timing.fast);
     }
-    beats.back().landing = beats.back().motion > 0 ? 0 : landing;
+    beats.back().landing = std::max(0.0, landing - beats.back().motion);
     std::vector<int> departures(beats.size() + 1);  // minus arrivals
     for (const auto& [id, trip] : trace.trips()) {
         ++departures[std::max(trip.sentAt, first) - first];

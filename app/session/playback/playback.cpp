@@ -65,6 +65,7 @@ Playback::Playback(Run& run) : run_(run) {
         if (isOwnMove_) return;
         cue_.reset();
         leg_.reset();
+        rested_ = 0;
         explanation_.reset();
     });
     run_.moved.subscribe([this](Move move) { noticeMove(move); });

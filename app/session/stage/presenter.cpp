@@ -71,6 +71,7 @@ void Presenter::noticeRun() {
     placed_.reset();
     whyOpenAt_.reset();
     *lane_ = {};
+    panelSizes_.reset();
     choices_[lessonPage].reset();
     if (simulation_.sandbox.resetsPanels()) std::ranges::fill(choices_, PanelChoice());
     if (simulation_.flow.isOpen() || simulation_.sandbox.resetsPanels()) preferredPanel_.clear();
@@ -181,7 +182,13 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     }
     if (const auto& causes = playback.explanation(); causes && speaks())
         view.state.spotlight = {causes->servers, causes->messages};
-    if (speaks()) fitDiagram(view, timeline, shownNote());
+    if (!speaks()) return view;
+    if (!panelSizes_ && context() == sandbox) {
+        panelSizes_ = std::make_shared<const figures::PanelSizes>(figures::largestPanelSizes(
+            *topic(), timeline, {.panels = view.panels, .state = {.needs = view.state.needs}}));
+    }
+    if (context() == sandbox && topic() != liveFigures.get()) view.panelSizes = panelSizes_;
+    fitDiagram(view, timeline, shownNote());
     return view;
 }
 

@@ -123,6 +123,7 @@ private:
 
     mutable LessonFlow::PlayedPage measuredPage_;
     mutable figures::ReservedSpace pageSpace_;
+    mutable std::shared_ptr<const figures::PanelSizes> panelSizes_;  // of the run, as it was opened
     // The item, step and width for which panelWithEmphasis() found `emphasizedPanel_`.
     mutable std::tuple<std::string, Step, double> emphasis_;
     mutable std::string emphasizedPanel_;
