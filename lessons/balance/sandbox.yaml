@@ -14,7 +14,7 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
-      note "**Round robin** gives three servers equal turns, but server b takes three times as long on each request." at b why "The load balancer only counts turns. It does not check how busy a server is." auto
+      note "**Round robin** gives the servers equal turns, but server b is three times slower." at b why "The load balancer only counts turns. It does not check how busy a server is." auto
       run until queue.b >= 12
       expect queue.a < 4 and queue.c < 4
       note "Round robin ignores load, so requests pile up at slow server b while a and c keep up." at b try "switch to least connections" "policy least-connections" why "Server b gets a third of the requests, which is more than it can finish."
@@ -541,6 +541,9 @@ events:
   - event: balance.timed_out
     causes:
       - {after: [server.crashed, balance.hung], since: server.restarted}
+  - {event: balance.checked, at: balancer}
+  - {event: balance.refreshed, at: balancer}
+  - {event: balance.burst, at: balancer}
 situations:
   - id: panic
     after: [balance.found_down, balance.ejected, balance.disabled, balance.down]

@@ -14,7 +14,7 @@ scenarios:
       wait 2 s
       arrivals 2
       service 200 ms
-      note "Calling a failing service, the **dependency**, wastes time and adds load. A **circuit breaker** stops such calls." at gate why "While the breaker is closed, it lets calls through and counts their results. This one opens after three failures in a row." auto
+      note "Calling a failing **dependency** wastes time and adds load. A **circuit breaker** stops such calls." at gate why "While the breaker is closed, it lets calls through and counts their results. This one opens after three failures in a row." auto
       run until answered = 2
       errors 100 %
       run until state = open
@@ -133,7 +133,7 @@ scenarios:
       arrivals 20
       service 500 ms
       capacity 2
-      note "This dependency can handle only a fraction of its calls. A breaker would let through all of them or none." at dependency why "Adaptive throttling replaces the breaker. It rejects each call with a probability that depends on recent results." auto
+      note "This dependency can handle only a fraction of its calls. How many should the caller send?" at dependency why "With adaptive throttling, the caller rejects each call with a probability that depends on recent results." auto
       run until rejected >= 30
       note "With **adaptive throttling**, the caller rejects many calls itself, which spares the overloaded dependency." at gate try "raise the capacity" "capacity 20" why "The caller sends about two calls for each one that the dependency has recently accepted."
 actions:
@@ -465,16 +465,16 @@ events:
     if: "dependency.{host} = up"
   - event: breaker.call_succeeded
     label: "Call {call} succeeds"
-    why: A success shows that the dependency is working, so it never counts toward opening a breaker.
+    why: A success is evidence that the dependency is working and can take more calls.
     at: [dependency, caller]
   - event: breaker.call_failed
     label: "Call {call} fails"
     tell: always
     say: "Call {call} reaches the dependency and fails."
-    why: A breaker cannot see inside the dependency. It judges its health only by the results of calls.
+    why: The caller cannot see inside the dependency, so it can judge the dependency's health only by the results of calls.
     at: [dependency, caller]
     cases:
-      - {with: host, label: "Call {call} fails", why: "A breaker is not told about an outage. It judges the dependency only by the results of calls.", at: "{host}"}
+      - {with: host, label: "Call {call} fails", why: "The caller is not told about an outage. It can judge the dependency only by the results of calls.", at: "{host}"}
     causes:
       - {with: host, after: breaker.dependency_down, since: breaker.dependency_up}
   - event: breaker.call_refused
@@ -491,7 +491,7 @@ events:
     at: [dependency, caller]
   - event: breaker.error_ignored
     label: HTTP 400
-    title: The breaker ignores this client error.
+    title: This client error does not count as a failure.
     at: [gate, reason]
   - event: breaker.below_minimum
     label: Too few calls
@@ -515,6 +515,9 @@ events:
   - {event: breaker.call_timed_out, tell: always, at: caller}
   - {event: breaker.turned_away, at: ["{host}", dependency]}
   - {event: dial.turned, at: [dependency, caller]}
+  - {event: breaker.call_slow, at: [dependency, caller]}
+  - {event: breaker.outcome_ignored, at: [gate, reason, caller]}
+  - {event: breaker.opening_not_recorded, at: [gate, reason, caller]}
 situations:
   - id: still-down
     after: breaker.probe_passed
@@ -588,7 +591,7 @@ situations:
     at: [threads, caller]
   - id: ignores-client-errors
     after: breaker.error_ignored
-    while: state = closed and count(state.* != closed) = 0
+    while: dial.throttle = none and state = closed and count(state.* != closed) = 0
     times: 5
     since: [dial.turned, breaker.call_failed]
     label: Stays closed
@@ -678,7 +681,7 @@ answers:
     if: event.dial = errors and dial.errors = 100 %
     tone: trouble
     say: The dependency starts failing every call.
-    why: The breaker is not told. It can only count the calls that fail.
+    why: The caller is not told. It can only count the calls that fail.
     at: [dependency, caller]
   - after: dial.turned
     if: event.dial = errors and dial.errors = 0 % and dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and state = open and dependency = up

@@ -419,6 +419,7 @@ events:
   - {event: dial.turned, at: queues}
   - {event: flaw.switched, at: queues}
   - {event: network.healed, at: queues}
+  - {event: broadcast.tied, say: "{node} does not break the tie between {message} and {other}, so it queues them in order of arrival.", why: "Arrival order differs between nodes. The correct rule breaks a tie by node ID."}
 servers-label: Nodes
 situations:
   - id: blocked
@@ -494,6 +495,13 @@ situations:
     label: "{node} delivers"
     say: "{node} has now delivered <{node}.delivered>."
     why: A message is delivered once it is first in the queue and its priority is final.
+  - id: acknowledged
+    after: broadcast.ack_received
+    if: flaws contains reordering
+    label: Acknowledgment
+    say: "{node} takes {from}'s acknowledgment as proof that nothing older is coming from {from}, although this link can reorder messages."
+    why: A later timestamp proves that only on a FIFO link.
+    at: "{node}"
   - id: own-copy
     after: broadcast.sent
     if: delivered-by.{message} contains {node} and (dial.protocol = relay or dial.protocol = fifo or dial.protocol = causal)
@@ -533,3 +541,28 @@ answers:
     if: blocked = no and (dial.protocol = relay or dial.protocol = fifo or dial.protocol = causal)
     say: "{server} crashes. If a copy of its message was lost, only another node can now supply it."
     why: This is why a correct node relays every message when it first arrives.
+  - after: network.delayed
+    if: dial.protocol = causal and flaws = none
+    say: The message is delayed by {delay}. Until some copy of it arrives, its receiver holds back any broadcast that depends on it.
+    why: Causal order lets a node deliver a message only after all of its causes.
+  - after: network.delayed
+    say: The message is delayed by {delay}, so messages on other links can overtake it.
+    why: Nodes can receive messages in different orders. The protocol decides when each one is delivered.
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Messages that cross the partition are lost, so a node on the other side can miss a broadcast.
+    why: These protocols assume reliable links, and never retransmit a message.
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, but the messages that were lost are not retransmitted.
+    why: These protocols assume reliable links. A real system would add acknowledgments and retries underneath.
+    at: [queues, A]
+  - after: server.restarted
+    say: "{server} is running again, but the messages that it missed are not retransmitted."
+    why: These protocols promise agreement only among the nodes that never crash.
+  - after: dial.turned
+    if: event.dial = loss and event.from = none and dial.loss > 0 %
+    say: Messages can now be lost, and this protocol never retransmits them.
+    why: These protocols assume reliable links. A real system would add acknowledgments and retries underneath.
+    at: [queues, A]

@@ -469,7 +469,13 @@ rules:
         events: [byzantine.withheld]
         values: "to {to}"
 events:
-  - {event: byzantine.prepared, tell: never, label: "{replica} prepared", title: "{replica} has prepared {request} and multicasts a commit."}
+  - event: byzantine.prepared
+    tell: never
+    label: "{replica} prepared"
+    title: "{replica} has prepared {request} and multicasts a commit."
+    if: "{replica}.phase.{number} = prepared"
+    cases:
+      - {flawed: yes, label: "{replica} prepared", title: "{replica} has prepared {request} and multicasts a commit.", say: "{replica} treats {request} as prepared too early, without prepares from {needed} different replicas.", why: "With so few votes, two replicas can prepare different requests at the same number.", if: "{replica}.phase.{number} = prepared"}
   - event: byzantine.turned
     label: ["{traitor} turns traitor", New traitor]
     title: "{traitor} is now a traitor."
@@ -498,7 +504,10 @@ events:
   - {event: byzantine.new_view, label: "View {view}", title: "{primary} starts view {view}.", if: "{primary}.view = {view}"}
   - {event: byzantine.planned, label: "{traitor} will lie"}
   - {event: byzantine.pre_prepared, tell: never}
-  - {event: byzantine.committed, tell: never}
+  - event: byzantine.committed
+    tell: never
+    cases:
+      - {flawed: yes, say: "{replica} treats {request} as committed too early, without commits from {needed} different replicas.", why: "Until a full quorum has prepared a request, another request can still take its number.", if: "{replica}.phase.{number} = committed or {replica}.phase.{number} = executed"}
   - {event: network.lost, tell: never}
   - {event: dial.turned, at: [R0, C]}
   - {event: flaw.switched, at: [R0, C]}
@@ -653,3 +662,39 @@ answers:
     if: dial.protocol != pbft
     say: "{server} crashes, so the others will treat any message that it fails to send as retreat."
     why: A crash is one kind of Byzantine fault, so it counts toward the number of traitors.
+  - after: server.crashed
+    if: dial.protocol = pbft and {server}.role = down and (flaws != none or quorum < 3 or quorum > 5)
+    say: "{server} crashes. A quorum is <quorum>, and the number of running replicas is now <count(*.role != down)>."
+    why: PBFT makes progress only while a quorum of replicas can vote.
+  - after: server.restarted
+    if: dial.protocol = pbft and {server}.role != none
+    say: "{server} is back, which brings the number of running replicas to <count(*.role != down)>. A quorum is <quorum>."
+    why: A replica that has missed messages catches up only in a view change.
+  - after: server.restarted
+    say: "{server} is running again, but the messages that it missed are not resent."
+    why: A node that crashes counts as faulty, just as a traitor does.
+  - after: network.partitioned
+    if: partition != none and dial.protocol = pbft and flaws = none
+    tone: trouble
+    say: Votes cannot cross the partition, so a new request can be committed only on a side with a quorum of <quorum>.
+    why: Any two quorums overlap, so at most one side can make progress.
+  - after: network.partitioned
+    if: partition != none and dial.protocol = pbft
+    tone: trouble
+    say: Votes cannot cross the partition, so each replica now hears only from its own side.
+    why: A replica cannot tell an unreachable replica from one that has crashed or is keeping silent.
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Messages cannot cross the partition, so a lieutenant will treat each one that it misses as retreat.
+    why: The algorithm assumes reliable links, so a lost message looks like a silent traitor.
+  - after: network.healed
+    if: partition = none and cuts = none and dial.protocol = pbft
+    say: The network is whole again. Lost votes are not resent, so a replica that missed them may need a view change.
+    why: A view change carries every prepared request into the new view.
+    at: [R0, C]
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, but the messages that were lost are not resent.
+    why: Each message is sent once, in its round. A new order starts the rounds again.
+    at: [R0, C]

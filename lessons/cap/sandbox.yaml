@@ -233,6 +233,8 @@ settings:
     tooltip: How long a client waits for enough responses before it gives up.
   - name: offset
     label: Clock offset
+    changes:
+      - {say: "One server's clock is adjusted, which shifts any timestamp that comes from it."}
     tooltip: How far a server's clock is ahead. A negative offset puts it behind.
   - name: claim
     label: Invariant to check
@@ -445,3 +447,31 @@ answers:
   - after: server.crashed
     say: "{server} crashes, so it will miss any write until it restarts."
     why: An operation can still succeed if it does not need a response from {server}.
+  - after: network.partitioned
+    if: partition != none and dial.mode = local
+    tone: trouble
+    say: Writes cannot cross the partition, so replicas on different sides can diverge while each keeps serving its own clients.
+    why: A client waits only for its local server, so the system gives up consistency to stay available.
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Messages cannot cross the partition, so a request succeeds only if enough replicas are on its client's side.
+    why: A client needs responses from a quorum. Without them, its request times out.
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, but a replica may still lack writes that it missed.
+    why: A replica catches up only when a write, a repair, a handoff or a sync reaches it.
+    at: [S2, S1]
+  - after: server.restarted
+    say: "{server} is running again, but may lack writes that were made while it was down."
+    why: A replica catches up only when a write, a repair, a handoff or a sync reaches it.
+  - after: dial.turned
+    if: (event.dial = read-quorum or event.dial = write-quorum) and dial.mode = local
+    say: The new quorum size changes nothing, because each client uses only its local server.
+    why: Quorums apply only in the other two modes.
+    at: [S2, S1]
+  - after: dial.turned
+    if: event.dial = loss and event.from = none and dial.loss > 0 %
+    say: Messages can now be lost, so a replica can miss a write and a request can time out.
+    why: To a client, a lost message looks the same as a crashed server.
+    at: [S2, S1]

@@ -5,7 +5,7 @@ scenarios:
     description: A key belongs to the next node clockwise. Each node keeps shortcuts, called fingers, to the owners of the IDs 1, 2, 4, … 32 ahead. n1 looks for key 54.
     actions: [{label: Look up 54, do: lookup n1 54}, lookup, {verb: crash, label: Crash a node}]
     settings: [routing]
-    panels: [ring, fingers, arrows]
+    panels: [ring, arrows]
     rules: [Look up a key, n.find_successor(key), Closest preceding node]
     script: |
       topic chord
@@ -423,6 +423,8 @@ events:
   - {event: flaw.switched, at: [ring/summary, ring]}
   - {event: network.healed, at: [ring/summary, ring]}
   - {event: chord.keys_received, tell: always}
+  - {event: chord.wraparound_missed, say: "{node} ignores the wraparound at 0, so it misses that {key} lies between {from} and {to}.", why: "On a ring, an interval can wrap around past 0, so its test must use modular arithmetic."}
+  - {event: chord.keys_kept, say: "{node} keeps keys that now belong to {to}, instead of handing them over.", why: "Lookups for those keys will lead to {to}, which does not store them."}
 servers-label: Nodes
 messages:
   - {kind: find, name: query}
@@ -489,8 +491,8 @@ answers:
     if: time > 0
     wait-ms: 20000
     until: lookup = done or lookup = failed
-    while: lookup = done
-    say: "The lookup for key {key} returns <owner>. Hops taken: <hops>."
+    say: ["The lookup for key {key} returns <owner>. Hops taken: <hops>.", "The lookup for key {key} is abandoned, because no owner's answer has come back."]
+    otherwise: The lookup for key {key} is still running after 20 s.
     why: With fingers, a lookup takes O(log N) hops. With successors alone, it visits every node on the way.
     at: "{node}"
   - after: server.crashed
@@ -523,3 +525,32 @@ answers:
     why: Each node asks its successor for that node's predecessor, adopts it if it is closer, and notifies its successor.
     at: [ring/summary, ring]
     otherwise: Some pointers are still wrong, so the ring needs more stabilization.
+  - after: network.healed
+    if: partition = none and cuts = none and rings > 1
+    tone: trouble
+    say: The network is whole again, but the nodes still form <rings> separate rings.
+    why: Stabilization follows successor pointers, and none of them leads to another ring.
+    at: [ring/summary, ring]
+  - after: [server.restarted, network.healed]
+    if: dial.stabilize-every != never and stable = no and partition = none and cuts = none
+    wait-ms: 10000
+    until: stable = yes
+    tone: recovery
+    say: Stabilization has now corrected every successor and predecessor.
+    otherwise: Some pointers are still wrong after 10 s of stabilization.
+    why: Each node periodically asks its successor whether a closer node has appeared.
+    at: [ring/summary, ring]
+  - after: server.restarted
+    if: dial.stabilize-every = never and stable = no
+    say: "{server} is running again, but some pointers are wrong, and periodic stabilization is off."
+    why: Nodes learn about changes to the ring when they stabilize.
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Messages cannot cross the partition, so to each node, those on another side seem to have crashed.
+    why: A node detects a failure only by a timeout, so each side can close into a ring of its own.
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, so messages can reach every running node.
+    why: A lookup is correct as long as the successor pointers are.
+    at: [ring/summary, ring]

@@ -145,7 +145,7 @@ settings:
     label: Clock rate
     tooltip: How fast a process's physical clock runs. At 1, it keeps exact time, and at any other value, it drifts.
     changes:
-      - {say: "{server}'s physical clock now runs at {value} times real time."}
+      - {say: "One physical clock is set to a new rate. At any rate other than 1, it drifts away from real time.", label: Clock rate changes}
     main: yes
 rules:
   - title: Local event
@@ -294,6 +294,13 @@ situations:
     say: "No message connects {process}'s first event to any other event so far, so they are **concurrent**."
     why: "Neither could have influenced the other, whatever their Lamport timestamps are."
     at: ["event/{process}-{number}", "{process}"]
+  - id: physical-receive
+    after: clocks.received
+    if: flaws contains wall-clock-order
+    label: "{process} receives"
+    say: "{process} ignores the message's timestamp, {sent}, and stamps the event with its own physical time, {lamport}."
+    why: If the receiver's clock is behind the sender's, a message can seem to arrive before it was sent.
+    at: ["event/{process}-{number}", "{process}"]
   - id: receive
     after: clocks.received
     if: flaws = none
@@ -309,3 +316,20 @@ situations:
     say: "{process}'s Lamport clock counts events, not seconds."
     why: A process adds 1 to its clock at every event, including each send.
     at: ["event/{process}-{number}", "{process}"]
+answers:
+  - after: network.partitioned
+    if: partition != none
+    say: Messages cannot cross the partition, so new events on different sides are **concurrent**.
+    why: Only a chain of messages can order events at different processes.
+    at: [partition/0, partition/1, time]
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, so a new message can order events at any two running processes.
+    why: Messages that were lost are not resent, so events that were concurrent stay concurrent.
+    at: [time]
+  - after: server.crashed
+    say: "{server} crashes, so any message that arrives before it restarts is lost."
+    why: A lost message has a send event but no receive event, so it orders nothing.
+  - after: server.restarted
+    say: "{server} is running again, but the messages that it missed are not resent."
+    why: Its logical clocks learn about other processes only from the messages that it receives.

@@ -16,7 +16,7 @@ scenarios:
       arrow lb->web
       arrow web->db
       run 1 s
-      note "Three web servers share one database, and users send 25 requests per second. Which part limits the system?" at "part/db" why "A system can go no faster than its slowest part, the bottleneck." auto
+      note "Three web servers share one database. Which part limits the system?" at "part/db" why "A system can go no faster than its slowest part, the bottleneck." auto
       run 39 s
       expect bottleneck = db and queue.web > 100
       note "Requests pile up at the web servers, but the database is the **bottleneck**. Select + on its arrow to insert a cache." at "part/web" try "give the database more workers" "workers db 4" why "Each web worker waits for the database, so more web servers would not help."
@@ -515,6 +515,8 @@ events:
     causes:
       - {after: []}
   - {event: dial.turned, at: ["part/{part}", "badge/{from}/{to}", chart/goodput]}
+  - {event: design.succeeded, at: ["part/{part}", chart/goodput]}
+  - {event: design.failed, at: ["part/{part}", chart/goodput]}
 failure: design.failed
 situations:
   - id: cache-stays-cold
@@ -803,6 +805,11 @@ answers:
     say: With its new queue limit, {part} rejects new requests until its old backlog has drained.
     why: A lower queue limit does not remove the requests that are already waiting.
     at: "part/{part}"
+  - after: dial.turned
+    if: event.dial = queue and dial.queue.{part} > 0 and failure.rate = 0 and count(queue.* >= 10) = 0
+    say: The queue limit at {part} is now {value}, so any request that finds the queue full is rejected at once.
+    why: A short queue keeps waits short, so the server does not work on requests whose callers have given up.
+    at: part/{part}
   - after: dial.turned
     if: event.dial = health-check and dial.health-check.{part} != none and crashed > 0
     say: The load balancer now sends **health checks**, and will avoid any server that fails three in a row.

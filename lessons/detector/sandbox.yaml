@@ -2,7 +2,7 @@ scenarios:
   - name: Crash or pause?
     id: crash-or-pause
     description: S2 and S3 send S1 a heartbeat message every second. After 3 s of silence, S1 suspects a crash. S2 will crash, but S3 will only pause.
-    actions: [{label: Pause S3 for 6 s, do: pause S3 6 s}, {label: Crash S3, do: crash S3}, {label: Restart S2, do: restart S2}]
+    actions: [{label: Pause S3, do: pause S3 6 s}, {label: Crash S3, do: crash S3}]
     settings: [timeout, interval]
     panels: [cluster, timeout]
     rules: ["Server, every interval", Monitor receives a heartbeat, Monitor receives no heartbeat]
@@ -11,7 +11,7 @@ scenarios:
       servers 3
       latency 250..400 ms
       acceptable-pause 60 s
-      note "S1 cannot see whether a server has crashed. It expects a **heartbeat** every second, and suspects a crash after 3 s of silence." at S1 why "A failure detector can observe only messages, so it has to guess what their absence means." auto
+      note "S1 suspects a crash when a server's **heartbeat** messages stop." at S1 why "A failure detector can observe only messages, so it has to guess what their absence means." auto
       run 2500 ms
       crash S2
       pause S3 6 s
@@ -381,6 +381,9 @@ events:
   - {event: network.healed, at: [S1, Lock, A]}
   - {event: detector.acknowledged, tell: always}
   - {event: detector.informed, tell: always}
+  - {event: server.crashed, at: ["{server}", S1, Lock, A]}
+  - {event: server.restarted, at: ["{server}", S1, Lock, A]}
+  - {event: server.slowed, at: ["{server}", S1, Lock, A]}
 situations:
   - id: flapping
     after: detector.suspected_by_timeout
@@ -465,6 +468,7 @@ answers:
     say: "Dawn has come. Generals who attack: <attackers> of 2."
     why: Each general decides only from the messages that it has received.
     otherwise: Dawn has not come yet.
+    at: [dawn, A]
   - after: server.crashed
     if: "{server}.by-timeout = trusted"
     wait-ms: 60000
@@ -480,3 +484,40 @@ answers:
     say: The phi detector suspects {server}, which has only paused. This is a false alarm.
     why: After regular heartbeats, even a short pause is very unusual. The Acceptable pause setting allows for that.
     otherwise: The phi detector still trusts {server} 3 s after its short pause began.
+  - after: server.restarted
+    if: dial.protocol = heartbeat and {server}.by-timeout = suspected
+    wait-ms: 10000
+    until: "{server}.by-timeout = trusted"
+    tone: recovery
+    say: A heartbeat from {server} has arrived, so the timeout detector trusts it again.
+    otherwise: "{server} has restarted, but the timeout detector still suspects it."
+    why: A suspicion is only a guess, and the next heartbeat cancels it.
+  - after: network.healed
+    if: dial.protocol = heartbeat and count(*.by-timeout = suspected) > 0 and count(*.process != up) = 0
+    wait-ms: 10000
+    until: count(*.by-timeout = suspected) = 0
+    tone: recovery
+    say: Heartbeats are arriving again, so the timeout detector trusts every server.
+    otherwise: The timeout detector still suspects at least one server.
+    why: A suspicion is only a guess, and the next heartbeat cancels it.
+    at: S1
+  - after: [network.partitioned, network.cut, dial.turned]
+    if: dial.protocol = heartbeat
+    wait-ms: 10000
+    watch: false.timeout
+    say: ["In the 10 s since this change, the timeout detector's count of false alarms {changed} from {before} to {after}.", "The timeout detector has raised no false alarm in the 10 s since this change."]
+    why: A false alarm is a suspicion of a server that has not crashed. Late or lost heartbeats cause it.
+    at: S1
+  - after: [network.partitioned, network.healed, dial.turned]
+    if: dial.protocol = swim
+    wait-ms: 10000
+    watch: false.swim
+    say: ["In the 10 s since this change, SWIM's count of false alarms {changed} from {before} to {after}.", "SWIM has raised no false alarm in the 10 s since this change."]
+    why: A member is suspected when neither a direct nor an indirect probe gets a response in time.
+    at: [S1, A]
+  - after: network.partitioned
+    if: partition != none and dial.protocol = lease
+    tone: trouble
+    say: Messages cannot cross the partition, so a client that is cut off from the lock service cannot renew a lease.
+    why: A lease expires by itself, so an unreachable holder cannot block the others forever.
+    at: [partition/0, Lock]

@@ -255,14 +255,15 @@ events:
     label: "{receiver} merges"
     title: "{receiver} merges the state from {sender}."
     if: converged = no or count(*.seen >= 0) <= 25
-  - {event: eventual.round, tell: never, label: "Round {round}", at: [status, field]}
-  - {event: eventual.converged, label: Converged, if: converged = yes, at: [status, field]}
+  - {event: eventual.round, tell: never, label: "Round {round}", at: [status, field, Ann, S1]}
+  - {event: eventual.converged, label: Converged, if: converged = yes, at: [status, field, Ann, S1]}
   - {event: eventual.clock_set, label: Clock set}
   - {event: eventual.sent, label: "{sender} sends"}
-  - {event: dial.turned, at: [status, field]}
-  - {event: flaw.switched, at: [status, field]}
-  - {event: network.healed, at: [status, field]}
-  - {event: network.partitioned, at: [status, field]}
+  - {event: dial.turned, at: [status, field, Ann, S1]}
+  - {event: flaw.switched, at: [status, field, Ann, S1]}
+  - {event: network.healed, at: [status, field, Ann, S1]}
+  - {event: network.partitioned, at: [status, field, Ann, S1]}
+  - {event: eventual.known, at: ["{receiver}", "{server}", status, field, Ann, S1]}
 servers-label: Replicas
 situations:
   - id: lost-write
@@ -279,7 +280,7 @@ situations:
     label: Converged
     say: "The replicas have **converged**: they have all seen the same updates, so they have the same state."
     why: "Merging gives the same result in any order, so it does not matter how the updates arrived."
-    at: [status, field]
+    at: [status, field, Ann, S1]
   - id: conflict
     after: eventual.updated
     if: dial.type = register and {server}.seen = 1 and count(*.seen > 0) >= 2
@@ -319,7 +320,7 @@ situations:
     label: Redundant messages
     say: "Some messages are now redundant, because a sender does not know who already has the update."
     why: "That redundancy is also what lets an update survive lost messages and crashes."
-    at: [waves, field]
+    at: [waves, field, Ann, S1]
   - id: gossiping
     after: eventual.round
     if: count(*.seen >= 0) > 9
@@ -328,7 +329,7 @@ situations:
     label: Gossip begins
     say: "The update spreads by gossip: every replica that has it passes it on in each round."
     why: "Each newly informed replica becomes a sender too, so the spread speeds up."
-    at: [waves, field]
+    at: [waves, field, Ann, S1]
   - id: flooding
     after: eventual.merged
     if: dial.spread = flood and count(*.seen >= 0) > 9
@@ -358,7 +359,7 @@ answers:
     tone: recovery
     say: ["Gossip spread the update between rounds {before} and {after}, and the replicas now agree.", "Gossip has spread the update, and the replicas agree again."]
     why: Replicas that have seen the same updates have the same state, whatever order the updates arrived in.
-    at: [status, waves, field]
+    at: [status, waves, field, Ann, S1]
     otherwise: The replicas have still not converged.
   - after: eventual.updated
     if: time > 0 and partition = none and converged = no and dial.spread = flood
@@ -367,5 +368,36 @@ answers:
     tone: recovery
     say: Flooding has spread the update to all <reached> replicas.
     why: Replicas that have seen the same updates have the same state, whatever order the updates arrived in.
-    at: [status, waves, field]
+    at: [status, waves, field, Ann, S1]
     otherwise: The replicas have still not converged.
+  - after: network.partitioned
+    if: partition != none
+    say: Replicas on each side of the partition keep accepting updates, but the sides cannot exchange them.
+    why: An update needs no other replica, so the system stays available while the sides diverge.
+    at: [partition/0, partition/1, status, field, Ann, S1]
+  - after: [network.healed, server.restarted]
+    if: partition = none and cuts = none and converged = no and dial.spread = gossip and dial.gossip != none
+    wait-ms: 10000
+    until: converged = yes
+    tone: recovery
+    say: Gossip has delivered the missed updates, and the replicas agree again.
+    otherwise: The replicas have still not converged.
+    why: Each gossip message carries the full state, so it makes up for any that were lost.
+    at: [status, field, Ann, S1]
+  - after: network.healed
+    if: partition = none and cuts = none and converged = yes
+    say: The network is whole again, and the replicas already have the same state.
+    why: No replica has missed an update, so there is nothing to merge.
+    at: [status, field, Ann, S1]
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, but the replicas will differ until the missing updates reach them.
+    why: Lost messages are not resent. A replica catches up by merging the state of another.
+    at: [status, field, Ann, S1]
+  - after: server.restarted
+    if: converged = no
+    say: "{server} is running again, but the replicas will differ until the missing updates reach them."
+    why: Lost messages are not resent. A replica catches up by merging the state of another.
+  - after: server.restarted
+    say: "{server} is running again, and has the same state as the other replicas."
+    why: It has missed no update, so there is nothing to merge.

@@ -337,3 +337,22 @@ answers:
     why: A linearizable store must return an error when it cannot be sure of the latest value.
     at: "{server}"
     otherwise: The result of “{request}” at {server} is “<{server}.response>”.
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Nodes on different sides of the partition cannot exchange messages, but clients can still reach them.
+    why: Partitions affect only the messages between nodes, so each side keeps getting requests.
+  - after: network.healed
+    if: phase = running and partition = none and cuts = none
+    say: The network is whole again, but a lost message arrives only if the program sends it again.
+    why: The network never retransmits. Retries are up to the nodes.
+    at: n0
+  - after: server.restarted
+    if: phase = running
+    say: "{server} restarts, but it gets the messages that it missed only if their senders retry."
+    why: The network does not store messages for a node that is down.
+  - after: dial.turned
+    if: event.dial = loss and event.from = none and dial.loss > 0 %
+    say: Messages between nodes can now be lost, so the program has to retry or tolerate the loss.
+    why: The network never retransmits, and does not tell the sender about a loss.
+    at: n0

@@ -108,12 +108,14 @@ settings:
     label: Propagate trace header
     changes:
       - {to: cart on, say: The cart service now forwards the header., label: Cart fixed}
+      - {say: One service changes whether it forwards the trace header.}
     tooltip: Whether a service includes the traceparent header in the calls that it makes.
     main: yes
   - name: offset
     label: Clock offset
     changes:
       - {to: pay 0 ms, say: The pay service's clock is now correct., label: Clock fixed}
+      - {say: "One service's clock is adjusted, which shifts the timestamps of its new spans and log lines."}
     tooltip: A service, and how far its clock is ahead. A negative offset means that it is behind.
     main: yes
   - name: timeout
@@ -226,30 +228,40 @@ events:
     cases:
       - {with: request, label: Service fails, title: "The {service} service fails on request {request}."}
   - {event: observe.gave_up, label: Timeout, title: "The {service} service times out after {time}."}
-  - {event: observe.answered, tell: never, label: Response, title: ["Request {request} ends after {time}.", "The request ends after {time}."], at: [users, front]}
-  - {event: observe.refused, tell: never, label: Error, title: ["Request {request} fails after {time}.", "The request fails after {time}."], at: [users, front]}
+  - {event: observe.answered, tell: never, label: Response, title: ["Request {request} ends after {time}.", "The request ends after {time}."], at: [users, front, trace]}
+  - {event: observe.refused, tell: never, label: Error, title: ["Request {request} fails after {time}.", "The request fails after {time}."], at: [users, front, trace]}
   - event: observe.paged
     label: Page
     if: page = firing
-    at: [alert/page, users]
+    at: [alert/page, users, trace]
     causes:
       - {after: observe.refused}
   - event: observe.ticketed
     label: Ticket
     if: ticket = firing
-    at: [alert/ticket, users]
+    at: [alert/ticket, users, trace]
     causes:
       - {after: observe.refused}
   - event: observe.calmed
     label: Alert resolves
-    at: [alert/page, users]
+    at: [alert/page, users, trace]
     causes:
       - {after: [observe.paged, observe.ticketed]}
-  - {event: observe.tried_out, label: Alert tested, title: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}.", at: [alert/page, users]}
-  - {event: observe.requested, label: "Request {request}", at: [users, front]}
-  - {event: dial.turned, at: ["{server}", users]}
-  - {event: flaw.switched, at: ["{server}", users]}
-  - {event: network.healed, at: ["{server}", users]}
+  - {event: observe.tried_out, label: Alert tested, title: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}.", at: [alert/page, users, trace]}
+  - {event: observe.requested, label: "Request {request}", at: [users, front, trace]}
+  - {event: dial.turned, at: ["{server}", users, trace]}
+  - {event: flaw.switched, at: ["{server}", users, trace]}
+  - {event: network.healed, at: ["{server}", users, trace]}
+  - {event: observe.began, at: ["{service}", trace, log]}
+  - {event: observe.asked, at: ["{service}", trace, log]}
+  - {event: observe.ended, at: ["{service}", trace, log]}
+  - {event: observe.torn, at: ["{service}", trace, log]}
+  - {event: server.crashed, at: ["{server}", users, trace]}
+  - {event: server.restarted, at: ["{server}", users, trace]}
+  - {event: server.slowed, at: ["{server}", users, trace]}
+  - {event: network.partitioned, at: [partition/0, partition/1, users, trace]}
+  - {event: network.cut, at: ["{from}", users, trace]}
+  - {event: observe.still_firing, at: [alert/page, users, trace]}
 servers-label: Services
 situations:
   - id: paging
@@ -259,7 +271,7 @@ situations:
     label: Engineer paged
     say: The alert is firing, so an engineer must investigate.
     why: Too many of the requests in its window have failed.
-    at: [alert/page, users]
+    at: [alert/page, users, trace]
   - id: broken-trace
     after: observe.torn
     per: service
@@ -279,7 +291,7 @@ situations:
     label: Log out of order
     say: The log puts the payment before the order that caused it.
     why: Each service takes timestamps from its own clock, and the clocks disagree.
-    at: [log, pay]
+    at: [log, pay, trace]
   - id: errors
     after: observe.refused
     while: page = quiet and burn.1m > 1
@@ -290,7 +302,7 @@ situations:
     label: Users see errors
     say: Failed requests have used some of the error budget.
     why: The budget is how many requests may fail. The burn rate is how fast it is spent.
-    at: [budget, users]
+    at: [budget, users, trace]
   - id: slow-request
     after: observe.answered
     if: took.{request} > 500
@@ -298,7 +310,7 @@ situations:
     label: Bottleneck found
     say: Request {request} was slow, and its trace points to <blame.{request}>.
     why: That service has the most time on the critical path.
-    at: [critical-path, users]
+    at: [critical-path, users, trace]
   - id: slow-requests
     after: observe.answered
     if: took.{request} > 500
@@ -309,7 +321,7 @@ situations:
     label: Slow requests
     say: Several requests have taken more than 500 ms.
     why: The critical path of each trace shows which service caused the delay.
-    at: [users, front]
+    at: [users, front, trace]
   - id: fast-again
     after: observe.answered
     follows: slow-request
@@ -318,7 +330,7 @@ situations:
     label: Fast again
     say: Request {request} takes only {time}.
     why: Nothing on its critical path held it up for long.
-    at: [users, front]
+    at: [users, front, trace]
   - id: long-span
     after: observe.ended
     if: requests = 1 and event.service = stock and stock.p50 > 300
@@ -332,7 +344,7 @@ situations:
     label: Trace starts
     say: A trace follows this request through the services.
     why: "Each service records a span: the start and end of its part of the request."
-    at: [users, front]
+    at: [users, front, trace]
   - id: child-span
     after: observe.began
     if: requests = 1 and dial.sampling = all and dial.offset = front 0 ms and event.service = cart and trace.1 = front cart
@@ -351,7 +363,7 @@ situations:
     label: Response
     say: The user gets a response after {time}.
     why: The critical path is the work that the response had to wait for.
-    at: [users, front]
+    at: [users, front, trace]
   - id: steady
     after: observe.answered
     if: took.{request} <= 500
@@ -361,7 +373,7 @@ situations:
     label: No errors
     say: Requests are completing without errors.
     why: Each one adds to the metrics, and leaves a trace if it is sampled.
-    at: [users, front]
+    at: [users, front, trace]
 # Conditions on the time or on a count leave a run's first operations to be told step by step.
 answers:
   - after: observe.requested
@@ -371,7 +383,7 @@ answers:
     watch: overall.failed
     say: ["Request {request} fails after <took.{request}> ms. Failed requests so far: {after}.", "Request {request} ends after <took.{request}> ms. Its trace blames <blame.{request}> for the largest share.", "Request {request} ends after <took.{request}> ms."]
     why: The critical path is the work that the response had to wait for. Work outside it adds no latency.
-    at: [critical-path, users]
+    at: [critical-path, users, trace]
     otherwise: Request {request} has had no response for 30 s.
   - after: dial.turned
     if: event.dial = errors and dial.arrivals != none and page = firing
@@ -379,15 +391,37 @@ answers:
     watch: burn.1m
     say: ["In 5 s, the one-minute burn rate {changed} from {before} to {after}.", "After 5 s, the one-minute burn rate has not changed."]
     why: The burn rate is an average over a window, so old failures count until they leave it.
-    at: [alert/page, users]
+    at: [alert/page, users, trace]
   - after: dial.turned
     if: event.dial = offset and requests = 2 and overall.open = 1
     wait-ms: 30000
     until: overall.open = 0
     say: Sorted by timestamp, the log for request 2 lists <log.2>, in that order.
     why: The log shows the true order only if the clocks agree closely enough.
-    at: [log, users]
+    at: [log, users, trace]
   - after: server.crashed
     tone: trouble
     say: The {server} service crashes, so calls to it cannot succeed.
     why: A request fails if its response has to wait for that service.
+  - after: [dial.turned, network.partitioned, network.cut, network.healed, server.restarted]
+    if: dial.arrivals != none and event.dial != offset and event.dial != propagation
+    wait-ms: 5000
+    watch: overall.failed
+    say: ["In the 5 s since this change, the number of failed requests {changed} from {before} to {after}.", "No request has failed in the 5 s since this change."]
+    why: Each failed request spends some of the error budget.
+    at: [users, trace]
+  - after: server.restarted
+    say: The {server} service is running again, so it can handle new calls.
+    why: Calls that it missed while it was down are not retried.
+    at: ["{server}", users, trace]
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Calls cannot cross the partition, so a service that calls across it gets no response.
+    why: To the caller, an unreachable service looks like one that has crashed.
+    at: [partition/0, partition/1, users, trace]
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, so new calls can reach every running service.
+    why: Calls that were lost are not retried.
+    at: [users, trace]

@@ -283,7 +283,7 @@ events:
     causes:
       - {after: queue.taken}
   - {event: queue.answered, tell: never, label: "Call {call} returns", at: ["{server}", callers]}
-  - {event: queue.call_failed, label: ["Call {call} fails", "{server} crashes"], title: ["Call {call} fails at {server}.", "Call {call} fails."], at: ["{server}", callers]}
+  - {event: queue.call_failed, label: ["Call {call} fails", "{server} crashes"], title: ["Call {call} fails at {server}.", "Call {call} fails."], at: ["{server}", callers], causes: [{after: [server.crashed, queue.poisoned], since: [server.restarted, queue.cured]}]}
   - {event: queue.timed_out, tell: never, label: "Call {call} times out", at: ["{server}", callers]}
   - {event: queue.taken, label: "Message {message} taken"}
   - {event: queue.poisoned, label: Poison message, at: [partition/P1, callers]}
@@ -403,3 +403,21 @@ answers:
     say: ["In the 5 s since {server} changed speed, the backlog {changed} from {before} to {after}.", "In the 5 s since {server} changed speed, the backlog is unchanged, at <queue.waiting>."]
     why: A backlog grows when messages arrive faster than the running consumers can process them, and shrinks otherwise.
     at: [partition/P1, callers]
+  - after: dial.turned
+    if: dial.arrivals != none and dial.style != calls
+    wait-ms: 5000
+    watch: queue.waiting
+    say: ["In the 5 s since this change, the backlog {changed} from {before} to {after}.", "After 5 s, the backlog is unchanged, at <queue.waiting>."]
+    why: The backlog grows when messages arrive faster than the consumers finish them.
+    at: [partition/P1, callers]
+  - after: [server.crashed, server.restarted, server.slowed, dial.turned]
+    if: dial.arrivals != none and dial.style = calls
+    wait-ms: 5000
+    watch: overall.failed
+    say: ["In the 5 s since this change, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since this change."]
+    why: A synchronous call succeeds only if every service in the chain responds in time.
+    at: ["{server}", callers]
+  - after: server.restarted
+    if: dial.style != calls
+    say: "{server} is running again, so it can go back to work."
+    why: Messages wait in the queue while a consumer is down, unless they were already acknowledged.

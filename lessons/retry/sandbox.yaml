@@ -376,6 +376,15 @@ events:
   - {event: flaw.switched, at: client}
   - {event: retry.wasted, at: dependency}
   - {event: retry.dropped, at: dependency}
+  - {event: retry.reply_lost, at: client}
+  - {event: retry.pushed_back, at: client}
+  - {event: retry.forbidden, at: client}
+  - {event: retry.error_ignored, at: client}
+  - {event: retry.done_again, at: dependency}
+  - {event: retry.recognized, at: dependency}
+  - {event: retry.conflict, at: dependency}
+  - {event: retry.mismatch, at: dependency}
+  - {event: retry.key_missing, at: dependency}
 situations:
   - id: storm
     after: retry.wasted
@@ -529,6 +538,11 @@ answers:
     at: client
     otherwise: A call is still waiting for a response.
   - after: dial.turned
+    if: event.dial = budget and dial.budget != none and retries = 0
+    say: No call has been retried yet, so the new retry budget has nothing to limit for now.
+    why: A budget leaves first attempts alone. It matters when so many attempts fail that retries would overload the service.
+    at: client
+  - after: dial.turned
     if: dial.arrivals != none and queue >= 10
     wait-ms: 10000
     watch: queue
@@ -536,7 +550,7 @@ answers:
     why: The queue drains only when new calls and retries together arrive more slowly than the service can finish them.
     at: dependency
   - after: dial.turned
-    if: dial.arrivals != none and (event.dial = attempts or event.dial = errors or event.dial = backoff or event.dial = budget or event.dial = arrivals)
+    if: dial.arrivals != none
     wait-ms: 5000
     watch: gaveup
     say: ["In the 5 s since this change, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since this change."]
@@ -548,4 +562,11 @@ answers:
     watch: gaveup
     say: ["In the first 5 s of this outage, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the first 5 s of this outage."]
     why: Retries can hide an outage only if it ends before they run out.
+    at: client
+  - after: retry.dependency_up
+    if: dial.arrivals != none
+    wait-ms: 5000
+    watch: gaveup
+    say: ["In the 5 s since the service came back, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since the service came back."]
+    why: Calls can keep failing after an outage, if a backlog of attempts keeps the service overloaded.
     at: client

@@ -17,7 +17,7 @@ scenarios:
       given A at.0=44%
       given B at.0=70%
       given C at.0=19%
-      note "Adding a server should move as few keys as possible. On a **hash ring**, each key belongs to the next server clockwise." at "key/k2" why "Keys and servers are hashed to positions on the same ring, so every client can calculate a key's owner." auto
+      note "On a **hash ring**, each key belongs to the next server clockwise." at "key/k2" why "Keys and servers are hashed to positions on the same ring, so every client can calculate a key's owner." auto
       lookup k2
       add D 94%,auto
       lookup k2
@@ -390,6 +390,7 @@ events:
       - {after: ring.written}
   - {event: ring.replica_found, tell: always, say: ["Servers {all} store replicas, because they are the next servers without one.", "Server {server} stores a replica, because it is the next server without one."], why: Replicas must be on different servers to survive a crash.}
   - {event: dial.turned, at: shares}
+  - {event: ring.points_passed, at: [lookup, ring, shares]}
 situations:
   - id: most-keys-move
     after: ring.keys_moved

@@ -344,3 +344,10 @@ answers:
     say: After this stall, the measured p99 is <measured.p99> ms, and the corrected p99 is <true.p99> ms.
     why: A closed-loop client records one slow job per stall, so its p99 rises only once those exceed 1% of all jobs.
     at: [measured, source]
+  - after: dial.turned
+    if: dial.arrivals != none or dial.clients != none
+    wait-ms: 5000
+    watch: waiting
+    say: ["In the 5 s since this change, the number of waiting jobs {changed} from {before} to {after}.", "After 5 s, the number of waiting jobs is unchanged, at <waiting>."]
+    why: Jobs wait when they arrive faster than the workers finish them.
+    at: [queue, workers]

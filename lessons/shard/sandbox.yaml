@@ -422,3 +422,27 @@ answers:
     say: With the coordinator down, two-phase commit is **blocked** at <blocked>.
     why: A shard that has voted yes must keep its row locked until it learns the decision.
     otherwise: The coordinator is down, but no shard is waiting for its decision.
+  - after: server.restarted
+    if: event.server = R and blocked != none
+    wait-ms: 5000
+    until: blocked = none
+    tone: recovery
+    say: The coordinator is back, and no shard is waiting for its decision any longer.
+    otherwise: The coordinator is back, but two-phase commit is still blocked at <blocked>.
+    why: A shard that has voted yes keeps its locks until it learns the outcome.
+    at: R
+  - after: server.restarted
+    if: dial.replicas = 1 and state.{server} = in
+    tone: recovery
+    say: "{server} is running again, so it can serve its keys."
+    why: It has no replica, so no other server could serve them while it was down.
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Messages cannot cross the partition, so a request that needs a server on another side gets no response.
+    why: Each key has one owner, and no other shard can answer for it.
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, so new requests and retries can reach every running server.
+    why: Lost messages are not delivered late. Their senders have to time out and retry.
+    at: R

@@ -11,7 +11,7 @@ scenarios:
     script: |
       topic snapshot
       servers A B C
-      note "Three bank branches must count their $300 while money is moving between them. They have no shared clock to count by." at A why "In the Chandy-Lamport algorithm, each branch records its balance, and then sends a marker on every outgoing channel." auto
+      note "Three bank branches must count their $300 while money moves between them, without a shared clock." at A why "In the Chandy-Lamport algorithm, each branch records its balance, and then sends a marker on every outgoing channel." auto
       transfer B A 20
       snapshot A
       run until snapshot = complete
@@ -90,7 +90,7 @@ scenarios:
       deliver transfer q->p
       run until snapshot = complete
       expect recorded-total = 200 and occurred = no and consistent = yes
-      note "The recorded state never occurred, but it could have if q had sent first." at global-states try "repeat with no money moving" "snapshot p" why "The two sends are concurrent, so no process can tell the real order from the recorded one."
+      note "The recorded state never occurred, but it could have if q had sent first." at q try "repeat with no money moving" "snapshot p" why "The two sends are concurrent, so no process can tell the real order from the recorded one."
   - name: Channels are not recorded
     id: channels-are-not-recorded
     description: With this flaw, processes record only their balances. The snapshot misses the $20 in transit.
@@ -313,3 +313,16 @@ answers:
     tone: trouble
     say: "{server} crashes, so no new snapshot can finish while it is down."
     why: Every process must record its balance and send its markers.
+  - after: network.partitioned
+    if: partition != none
+    tone: trouble
+    say: Messages that cross the partition are lost. A lost marker stalls a snapshot, and a lost transfer destroys money.
+    why: The algorithm assumes reliable channels, and never resends a message.
+  - after: network.healed
+    if: partition = none and cuts = none
+    say: The network is whole again, but lost markers and transfers are not resent.
+    why: The algorithm assumes reliable channels, and never resends a message.
+    at: [ledger, global-states]
+  - after: server.restarted
+    say: "{server} is running again, but the markers and transfers that it missed are not resent."
+    why: The algorithm assumes that processes do not crash.

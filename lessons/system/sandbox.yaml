@@ -111,7 +111,7 @@ scenarios:
       note "You are on call for this store until 06:00. Keep calls succeeding and orders flowing, whatever fails." at clock why "Timeouts, retries, the queue, and replicas each hide a different kind of failure." auto
       run 11 s
       expect available > 0.98 and count(role.* = primary) = 3
-      note "After three incidents, over 98% of calls have still succeeded." at dashboard/availability try "set the poison order aside" "receives 2" why "Retries hid the hung server, and a follower replaced D3. The poison order is still being redelivered."
+      note "After three incidents, over 98% of calls have still succeeded." at clients try "set the poison order aside" "receives 2" why "Retries hid the hung server, and a follower replaced D3. The poison order is still being redelivered."
 actions:
   - {verb: call, label: Make a call}
   - {verb: crash, label: Crash a server}
@@ -508,7 +508,7 @@ events:
     tell: never
     causes:
       - {after: shard.suspected}
-  - {event: queue.published, tell: never}
+  - {event: queue.published, tell: never, at: queue}
   - {event: network.lost, tell: never}
   - {event: retry.gave_up, tell: never, at: ["{server}", clients]}
   - {event: queue.done, tell: never}
@@ -526,6 +526,28 @@ events:
   - {event: queue.dead, at: queue}
   - {event: queue.refused, at: queue}
   - {event: queue.poisoned, at: queue}
+  - {event: retry.succeeded, at: ["{server}", clients]}
+  - {event: retry.failed, at: ["{server}", clients]}
+  - {event: retry.timed_out, at: ["{server}", clients]}
+  - {event: retry.backs_off, at: ["{server}", clients]}
+  - {event: retry.error_ignored, at: ["{server}", clients]}
+  - {event: system.degraded, at: ["{server}", clients]}
+  - {event: system.no_thread, at: ["{server}", clients]}
+  - {event: system.cancelled, at: ["{server}", clients]}
+  - {event: system.shed, at: ["{server}", clients]}
+  - {event: breaker.forced_open, at: [breaker, clients]}
+  - {event: breaker.disabled, at: [breaker, clients]}
+  - {event: breaker.reset, at: [breaker, clients]}
+  - {event: breaker.opening_not_recorded, at: [breaker, clients]}
+  - {event: system.attempt_refused, at: [breaker, clients]}
+  - {event: system.call_refused, at: [breaker, clients]}
+  - {event: system.extra_probe, at: [breaker, clients]}
+  - {event: balance.checked, at: balancer}
+  - {event: balance.refreshed, at: balancer}
+  - {event: balance.rejected, at: balancer}
+  - {event: system.shards_in_touch, at: [R, clients]}
+  - {event: queue.cured, at: queue}
+  - {event: queue.redriven, at: queue}
 situations:
   - id: storm
     after: retry.wasted
@@ -744,3 +766,10 @@ answers:
     say: ["In the 5 s since {server} hung, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since {server} hung."]
     why: A call fails only if none of its attempts gets a successful response in time.
     at: "{server}"
+  - after: server.restarted
+    if: dial.arrivals != none
+    wait-ms: 5000
+    watch: gaveup
+    say: ["In the 5 s since {server} restarted, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since {server} restarted."]
+    why: A call fails only when none of its attempts succeeds and there is no fallback.
+    at: ["{server}", clients]
