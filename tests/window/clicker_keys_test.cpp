@@ -114,8 +114,8 @@ TEST_F(ClickerInput, AClickOnTheBackgroundGoesForward) {
     EXPECT_EQ(slide(), 3U);
 
     clickMark(*audience()->view().stage(), u"server/S1"_s);
-    EXPECT_TRUE(isWhatIf()) << "a server is not the background";
-    press(Qt::Key_PageUp);
+    EXPECT_NE(QApplication::activePopupWidget(), nullptr) << "a server is not the background";
+    closePopups();
     EXPECT_EQ(slide(), 3U);
 
     auto* picture = usePresenterView().findChild<QWidget*>(u"currentSlide"_s);
