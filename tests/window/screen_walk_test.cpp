@@ -488,7 +488,10 @@ void ScreenWalk::relaunch() {
     ASSERT_NE(offer, nullptr) << "the editor's text is lost";
     offer->defaultButton()->click();
     activate();
+    // The recovered draft brings its own run, which does not become the sandbox's.
+    const auto restored = sandboxRun;
     EXPECT_EQ(work().at("editor"), before.at("editor"));
+    sandboxRun = restored;
 }
 
 TEST_P(ScreenWalk, HiddenScreensDoNotChangeAndNothingIsLost) {
