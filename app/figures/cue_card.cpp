@@ -250,6 +250,11 @@ bool crossesNode(const Figure& figure, const Mark& subject, std::pair<Point, Poi
     });
 }
 
+double gapBetween(const Rect& one, const Rect& other) {
+    const Point near = nearestIn(one, other.center());
+    return distance(near, nearestIn(other, near));
+}
+
 double crossingCost(const Coverage& taken, Point start, Point end) {
     constexpr double clearance = 12;  // from the subject itself
     constexpr double share = 0.008;
@@ -272,7 +277,7 @@ const Mark* subjectOf(const Figure& figure, const CueCard& card) {
 
 Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time) {
     constexpr double idealGap = 26;
-    constexpr double farGap = 95;    // a little under 120 px in the window
+    constexpr double farGap = 100;   // a little under 120 px in the window
     constexpr double farCost = 300;  // less than covering anything
     constexpr double idealWidth = 270;
     const Rect area = grown(Rect{0, 0, figure.size.width, figure.size.height}, -cueMargin);
@@ -284,15 +289,18 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
         const double strip = cueStripHeight(figure.size) - 2 * cueMargin;
         return {area.x, area.bottom() - std::max(height, strip), area.width, height};
     }
-    const Rect target =
-        subject ? targetOf(*subject, time) : around({area.center().x, area.bottom()}, {});
+    Rect nodes;
+    for (const Mark& mark : figure.marks)
+        if (mark.role == Role::node) nodes = united(nodes, boundsOf(mark));
+    if (nodes.isEmpty()) nodes = around(area.center(), {});
+    // A sentence about the whole run stays clear of all its nodes.
+    const Rect target = subject ? targetOf(*subject, time) : nodes;
+    const Rect reach = subject ? boundsOf(at(*subject, time)) : nodes;
     Figure highlighted = figure;
     if (subject) addHighlight(highlighted, std::string(subject->id.key()));
     const Coverage taken(highlighted, time, card.keepsRunning);
     // While the run goes on, tokens and labels may appear anywhere among the nodes.
-    Rect busy;
-    for (const Mark& mark : figure.marks)
-        if (card.keepsRunning && mark.role == Role::node) busy = united(busy, boundsOf(mark));
+    const Rect busy = card.keepsRunning ? nodes : Rect();
     Rect best;
     double lowest = std::numeric_limits<double>::infinity();
     for (const double width :
@@ -312,7 +320,8 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
                 if (cost >= lowest) continue;
                 const auto [start, end] = tailOf(rect, target);
                 const double gap = distance(start, end);
-                cost += std::abs(gap - idealGap) + (gap > farGap ? farCost : 0) +
+                cost += std::abs(gap - idealGap) +
+                        (gapBetween(rect, reach) > farGap ? farCost : 0) +
                         distance(rect.center(), target.center()) / 20;
                 if (cost >= lowest || (cost += crossingCost(taken, start, end)) >= lowest) continue;
                 lowest = cost;

@@ -136,14 +136,6 @@ void cutAnnex(PanelLayout& layout, const Arrangement& all, const std::vector<Siz
     }
 }
 
-// The offset is after scaling.
-void moveAreas(PanelLayout& layout, drawing::Point offset) {
-    offset = offset * (1 / layout.scale);
-    for (Rect& area : layout.areas)
-        area = moved(area, offset);
-    layout.annex = moved(layout.annex, offset);
-}
-
 }  // namespace
 
 PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, double footer,
@@ -174,27 +166,32 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
 
 PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, Size space, double footer,
                             Narrowing narrowing) {
-    constexpr double gutter = 200;
+    constexpr double gutter = 190;
+    constexpr double widestTallPanel = 1.45;
     const double band = cueStripHeight(space);
-    const auto layOut = [&](double width, double height) {
-        return layOutPanels(panels, {space.width - width, space.height - height}, footer,
-                            narrowing);
+    const auto layOut = [&](double reserved) {
+        return layOutPanels(panels, {space.width, space.height - reserved}, footer, narrowing);
     };
-    PanelLayout layout = layOut(0, band);
+    PanelLayout layout = layOut(band);
     if (panels.empty() || hasCueBelow(space)) return layout;
-    // Only a diagram that is narrower than the gutters require has all its parts near one.
-    if (panels.size() == 1 && layOut(2.5 * gutter, 0).scale > std::max(layout.scale, 1.0)) {
-        PanelLayout tall = layOut(2 * gutter, 0);
-        moveAreas(tall, {gutter, 0});
+    PanelLayout tall = layOut(0);
+    Rect& first = tall.areas.front();
+    const Placement& placement = panels.front()->placements.front();
+    const double aspect = std::max(placement.minimum.width, placement.preferred.width) /
+                          std::max(placement.minimum.height, placement.preferred.height);
+    if (const double width = first.width - 2 * gutter / tall.scale;
+        aspect <= widestTallPanel && width >= aspect * first.height) {
+        first = around(first.center(), {width, first.height});
         return tall;
     }
     const double top = std::clamp(layout.spareHeight, 0.0, band);
-    layout = layOut(0, band + top);
+    layout = layOut(band + top);
     const double edge = layout.areas.front().bottom();
-    for (Rect& area : layout.areas)
-        if (area.y >= edge) area.y += band / layout.scale;
-    if (layout.annex.y >= edge) layout.annex.y += band / layout.scale;
-    moveAreas(layout, {0, top});
+    const auto moveDown = [&](Rect& area) {
+        area.y += (top + (area.y >= edge ? band : 0)) / layout.scale;
+    };
+    std::ranges::for_each(layout.areas, moveDown);
+    moveDown(layout.annex);
     return layout;
 }
 

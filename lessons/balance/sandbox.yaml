@@ -472,6 +472,7 @@ events:
   - event: balance.picked
     label: "Request {request}"
     title: "Request {request} goes to server {server}."
+    at: [balancer, "{server}"]
     tell: always
   - event: balance.failed
     label: "Request {request} fails"
@@ -685,6 +686,7 @@ situations:
     follows: two-choices
     if: requests >= 15 and dial.policy = two-choices and dial.slow-start = none and flaws = none and count(active.* = 0) > 0 and count(health.* != up) = 0 and count(backup.* = yes) = 0 and retried = 0
     label: Unlucky sample
+    at: balancer
     say: A request waits although another server is idle, because the random sample missed that server.
     why: A small sample is cheap. It avoids the busiest servers, but does not always find the best one.
   - id: short-queues
@@ -705,6 +707,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Taking turns
+    at: balancer
     say: The available servers take turns.
     why: Round robin ignores how busy each server is.
   - id: at-random
@@ -714,6 +717,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Random picks
+    at: balancer
     say: Each request goes to a random server.
     why: The algorithm ignores load, so a busy server may get several requests in a row.
   - id: weighted
@@ -723,6 +727,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Weighted turns
+    at: balancer
     say: The servers take turns according to their weights.
     why: A higher weight earns a server more turns, however busy it is.
   - id: dynamic
@@ -732,6 +737,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Dynamic weights
+    at: balancer
     say: The load balancer favors servers that respond quickly.
     why: It calculates each server's weight from its last three response times.
   - id: less-for-busy
@@ -741,6 +747,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Least busy first
+    at: balancer
     say: The load balancer favors the least busy servers.
     why: A slow server keeps its requests open longer, so it is picked less often.
   - id: load-per-weight
@@ -750,6 +757,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Load per weight
+    at: balancer
     say: The load balancer compares load relative to weight.
     why: It divides each server's count of open requests by its weight, and favors the lowest.
   - id: two-choices
@@ -759,6 +767,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Random samples
+    at: balancer
     say: The load balancer compares a random sample of servers.
     why: It favors the least busy server in the sample.
   - id: low-latency
@@ -768,6 +777,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Fastest first
+    at: balancer
     say: The load balancer favors fast, lightly loaded servers.
     why: It scores a random sample of servers by recent latency and open requests.
   - id: sticky
@@ -777,6 +787,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Sticky sessions
+    at: balancer
     say: Each client's hash determines its server.
     why: A client keeps its server, however busy, as long as the same servers are available.
   - id: bounded
@@ -786,6 +797,7 @@ situations:
     since: [balance.rejected, balance.crashed]
     times: 3
     label: Bounded loads
+    at: balancer
     say: Each client keeps its server unless that server is full.
     why: A request skips any server that is unavailable or has reached its load bound.
 answers:

@@ -320,7 +320,7 @@ situations:
     label: Redundant messages
     say: "Some messages are now redundant, because a sender does not know who already has the update."
     why: "That redundancy is also what lets an update survive lost messages and crashes."
-    at: [waves, field, Ann, S1]
+    at: [field, Ann, S1]
   - id: gossiping
     after: eventual.round
     if: count(*.seen >= 0) > 9

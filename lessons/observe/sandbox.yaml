@@ -53,7 +53,7 @@ scenarios:
     script: |
       topic observe
       offset pay -200 ms
-      note "Each service stamps its log lines with its own clock, and the pay service's clock is 200 ms behind." at pay why "The difference between two machines' clocks is called clock skew." auto
+      note "Each service stamps its log lines with its own clock, and the pay service's clock is 200 ms behind." at log why "The difference between two machines' clocks is called clock skew." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect log.1 = pay front cart stock mail
@@ -233,21 +233,21 @@ events:
   - event: observe.paged
     label: Page
     if: page = firing
-    at: [alert/page, users, trace]
+    at: [rule, users, trace]
     causes:
       - {after: observe.refused}
   - event: observe.ticketed
     label: Ticket
     if: ticket = firing
-    at: [alert/ticket, users, trace]
+    at: [rule, users, trace]
     causes:
       - {after: observe.refused}
   - event: observe.calmed
     label: Alert resolves
-    at: [alert/page, users, trace]
+    at: [rule, users, trace]
     causes:
       - {after: [observe.paged, observe.ticketed]}
-  - {event: observe.tried_out, label: Alert tested, title: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}.", at: [alert/page, users, trace]}
+  - {event: observe.tried_out, label: Alert tested, title: "The alert detects {found} of {incidents} significant {incidents|incident|incidents}.", at: [rule, users, trace]}
   - {event: observe.requested, label: "Request {request}", at: [users, front, trace]}
   - {event: dial.turned, at: ["{server}", users, trace]}
   - {event: flaw.switched, at: ["{server}", users, trace]}
@@ -261,7 +261,7 @@ events:
   - {event: server.slowed, at: ["{server}", users, trace]}
   - {event: network.partitioned, at: [partition/0, partition/1, users, trace]}
   - {event: network.cut, at: ["{from}", users, trace]}
-  - {event: observe.still_firing, at: [alert/page, users, trace]}
+  - {event: observe.still_firing, at: [rule, users, trace]}
 servers-label: Services
 situations:
   - id: paging
@@ -271,7 +271,7 @@ situations:
     label: Engineer paged
     say: The alert is firing, so an engineer must investigate.
     why: Too many of the requests in its window have failed.
-    at: [alert/page, users, trace]
+    at: [rule, users, trace]
   - id: broken-trace
     after: observe.torn
     per: service
@@ -391,7 +391,7 @@ answers:
     watch: burn.1m
     say: ["In 5 s, the one-minute burn rate {changed} from {before} to {after}.", "After 5 s, the one-minute burn rate has not changed."]
     why: The burn rate is an average over a window, so old failures count until they leave it.
-    at: [alert/page, users, trace]
+    at: [rule, users, trace]
   - after: dial.turned
     if: event.dial = offset and requests = 2 and overall.open = 1
     wait-ms: 30000

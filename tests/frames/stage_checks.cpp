@@ -12,6 +12,7 @@
 #include "frames/geometry.h"
 #include "frames/viewer.h"
 #include "lesson/stopwatch.h"
+#include "session/playback/event_entries.h"
 #include "session/stage/presenter.h"
 
 namespace lockstep::frames {
@@ -113,7 +114,7 @@ void checkDistance(const Frame& frame, const drawing::Rect& callout, Findings& f
 void StageWatch::checkTiming(const Frame& frame, Findings& findings) {
     // The frame that ends a stretch comes up to one tick after its end.
     const double previous = std::exchange(seconds_, frame.seconds);
-    if (frame.followsInput) since_ = frame.seconds;
+    if (frame.followsInput && sentence_.empty()) since_ = frame.seconds;
     if (!frame.cue && sentence_.empty() && frame.seconds - since_ > maxSilentSeconds + 0.001)
         findings.push_back({Check::motion, "the picture moves for over 3 s without a sentence"});
     if (frame.sentence() == sentence_) return;
@@ -126,8 +127,8 @@ void StageWatch::checkTiming(const Frame& frame, Findings& findings) {
     since_ = frame.seconds;
 }
 
-// A node may change its shape with its role. Only a node or a panel that comes or goes may move the
-// others, until the picture is at rest.
+// Nothing moves a node in a scenario, and no crash, partition or setting does in any run. A node
+// may change its shape with its role. When a node or a panel comes or goes, the others make room.
 void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     constexpr double maxShift = 2;
     constexpr double maxGrowth = 1.2;
@@ -142,8 +143,12 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     const auto nameOf = [](const auto& node) { return node.first; };
     const bool isChanged = std::exchange(panels_, frame.panels) != frame.panels ||
                            !std::ranges::equal(before, nodes, {}, nameOf, nameOf);
-    if (std::exchange(isSettling_, (isSettling_ || isChanged) && !frame.isAtRest) || isChanged)
-        return;
+    isSettling_ = isChanged || (isSettling_ && (before != nodes || !frame.isAtRest));
+    for (const auto& [name, place] : nodes)
+        if (!before.empty() && !before.contains(name)) newcomers_.insert(name);
+    const auto isShared = [](const Event& event) { return session::isSharedEvent(*event.kind); };
+    const bool isFault = std::ranges::any_of(frame.run->events(), isShared);
+    if (isSettling_ || !(frame.isScenario || isFault)) return;
     for (const auto& [name, now] : nodes) {
         const drawing::Rect& old = before.at(name);
         const double shift = distance(old.corner(), now.corner());
@@ -151,7 +156,8 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
         const double size = std::max(now.width, now.height);
         const bool isResized = std::max(size, oldSize) > maxGrowth * std::min(size, oldSize) &&
                                std::min(size, oldSize) > 0;
-        if (shift <= maxShift && !isResized) continue;
+        // A newcomer may wait outside until it has joined.
+        if ((shift <= maxShift || (newcomers_.contains(name) && !isFault)) && !isResized) continue;
         findings.push_back({Check::layout, isResized
                                                ? "a node changes its size"
                                                : fmt::format("a node moves by {:.0f}", shift)});

@@ -80,9 +80,10 @@ private:
     std::string noteOf(const Entry& entry) const {
         const bool isCrowded = queues_.size() > (scene_.view.needs.miniature ? 1U : 3U) ||
                                (scene_.view.animation.isFullSpeed && scene_.stride() > 1);
-        const bool explains = wiring_.wire > 100 && queues_.size() == 1 && entry.ends() &&
-                              !entry.isCounted && !scene_.throttles();
-        if (isCrowded) return {};
+        const bool explains =
+            wiring_.wire > 100 && entry.ends() && !entry.isCounted && !scene_.throttles();
+        // With several hosts, the slanted wires would run through a response's note.
+        if (isCrowded || (queues_.size() > 1 && entry.kind == Kind::badRequest)) return {};
         if (entry.isLate) return explains ? "late: not counted" : "late";
         if (entry.kind == Kind::badRequest && explains) return "400: not counted";
         if (entry.usedFallback) return "fallback";
