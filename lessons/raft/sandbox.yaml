@@ -650,7 +650,7 @@ answers:
   - after: server.crashed
     if: count(*.role = leader) = 1 and flaws = none
     tone: trouble
-    say: "{server} crashes. The leader, <leaders>, cannot reach a majority, so it cannot commit new writes."
+    say: "{server} crashes. <leaders> still acts as leader, but cannot reach a majority, so it cannot commit new writes."
     why: Raft stops rather than confirm a write that a later leader might not have.
   # At least half of the servers are down.
   - after: server.crashed

@@ -34,7 +34,7 @@ scenarios:
       settle
       note "S1 leads the cluster." at S1
       run 10 ms
-      note "Its heartbeats keep the others quiet." at S2 while "leaders = S1" offer "Crash S1"
+      note "Its heartbeats keep S2 quiet." at S2 while "leaders = S1" offer "Crash S1"
       run 50 ms
       crash S1
       run 1 ms

@@ -161,7 +161,8 @@ public:
         countOmitted(travelers);
         for (GraphMessage& message : traffic_.messages) {
             if (traffic_.messages.size() > maxTrails) message.hasTrail = false;
-            if (message.lostAt) continue;
+            // Where most messages are left out, a few labels would only mislead.
+            if (message.lostAt || traffic_.omitted > travelers.size()) continue;
             // The label goes with the message that travels longest.
             const GraphMessage*& carrier = labelCarriers_[labelKey(message)];
             if (!carrier || (message.due > carrier->due && !message.sharesLabelAtReceiver))

@@ -164,7 +164,12 @@ bool Playback::takesOfferedAction(const Action& action) {
 
 CausalChain Playback::causesOfCue() const {
     const Cue* shown = cue();
-    if (!shown || !shown->event || shown->eventStep == 0) return {};
+    if (!shown || shown->eventStep == 0) return {};
+    // A note on a decision has that decision's causes.
+    const bool isOnDecision = shown->source == Cue::Source::note &&
+                              shown->step == timeline().step() &&
+                              std::ranges::any_of(timeline().events(), isDecisionEvent);
+    if (!shown->event && !isOnDecision) return {};
     return causesOf(timeline(), shown->eventStep, causeRulesOf(timeline().topic().info()));
 }
 

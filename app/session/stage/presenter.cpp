@@ -162,8 +162,7 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
         view.minScale = viewport.themeScale > figures::screenScale ? figures::slideMinScale : 1;
     if (viewport.isSlide) view.minScale = figures::slideMinScale;
     if (editorView) return view;
-    if (view.panels.empty() && topic() != liveFigures.get())
-        view.panels = simulation_.sandbox.panels();
+    if (view.panels.empty()) view.panels = simulation_.sandbox.panels();
 
     view.state.animation = playback.animation();
     view.state.instant = playback.instant();
@@ -187,7 +186,7 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
         panelSizes_ = std::make_shared<const figures::PanelSizes>(figures::largestPanelSizes(
             *topic(), timeline, {.panels = view.panels, .state = {.needs = view.state.needs}}));
     }
-    if (context() == sandbox && topic() != liveFigures.get()) view.panelSizes = panelSizes_;
+    if (context() == sandbox) view.panelSizes = panelSizes_;
     fitDiagram(view, timeline, shownNote());
     return view;
 }
