@@ -57,7 +57,10 @@ const listParts = () =>
     Object.fromEntries(
         Object.entries(readCourses())
             .filter(([name]) => /-\d+$/.test(name))
-            .map(([name, files]) => [name, Object.keys(files).map((path) => basename(path, '.md'))]),
+            .map(([name, files]) => [
+                name,
+                Object.keys(files).map((path) => basename(path, '.md')),
+            ]),
     );
 
 function listNumberedScenarios() {
@@ -155,7 +158,15 @@ const notes = Object.values(courses)
     .map((course) => course.notes)
     .filter(Boolean);
 const { js, css } = await bundleStudent(teachingBundle.borrowed, {
-    ASSETS: { student, teaching, rules, licenses, courses, parts: listParts(), onDemand: listOnDemand() },
+    ASSETS: {
+        student,
+        teaching,
+        rules,
+        licenses,
+        courses,
+        parts: listParts(),
+        onDemand: listOnDemand(),
+    },
     NUMBERED_SCENARIOS: listNumberedScenarios(),
 });
 const loading = await bundle({ entryPoints: ['src/styles/loading.css'] });
