@@ -346,11 +346,14 @@ msg::ViewUpdate PresentScreen::view() {
     if (std::exchange(needsLayout_, false)) layOut();
     recordAnswer();
     const drawing::Size size = page_.size;
+    std::string words = deck_.isLive() ? "" : slides::plainText(deck_.slide().blocks);
+    if (const session::Cue* cue = stage_.presenter.cue())
+        words += (words.empty() ? "" : "\n") + cue->plainSentence();
     msg::PresentView view{
         .title = player_.presentation().title,
         .size = {size.width, size.height},
         .ground = stage_.palette().rgba(drawing::Ink(drawing::Ink::ground)).hex(),
-        .text = deck_.isLive() ? stage_.view().sentence : slides::plainText(deck_.slide().blocks),
+        .text = std::move(words),
         .number = deck_.number(),
         .count = deck_.count(),
         .position = deck_.describePosition(),
