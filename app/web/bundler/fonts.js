@@ -15,20 +15,38 @@ const FONTS = [
     ['JetBrains Mono', 700, 'JetBrainsMono-Bold.ttf'],
 ];
 // Latin, Greek, punctuation, arrows, mathematics and common symbols. Other text uses system fonts.
-// Each font is split in two, and a page loads the second part only if its text needs it.
+// Each font is split into English text, the rest of Latin, and symbols. A page loads only the parts
+// that its text needs. The ranges must not overlap, or some browsers load both parts.
 /** @type {[number, number][][]} */
 const CHARACTER_SETS = [
     [
-        [0x20, 0xff],
-        [0x2000, 0x2026],
+        [0x20, 0xa0],
+        [0xa7, 0xa7],
+        [0xb1, 0xb3],
+        [0xb7, 0xb7],
+        [0xd7, 0xd7],
+        [0xf7, 0xf7],
+        [0x2013, 0x201d],
+        [0x2022, 0x2026],
+        [0x203a, 0x203a],
         [0x2190, 0x2193],
         [0x2212, 0x2212],
         [0x2260, 0x2265],
     ],
     [
-        [0x100, 0x17f],
+        [0xa1, 0xa6],
+        [0xa8, 0xb0],
+        [0xb4, 0xb6],
+        [0xb8, 0xd6],
+        [0xd8, 0xf6],
+        [0xf8, 0x17f],
+    ],
+    [
         [0x391, 0x3c9],
-        [0x2027, 0x209f],
+        [0x2000, 0x2012],
+        [0x201e, 0x2021],
+        [0x2027, 0x2039],
+        [0x203b, 0x209f],
         [0x20ac, 0x20ac],
         [0x2194, 0x2211],
         [0x2213, 0x225f],
