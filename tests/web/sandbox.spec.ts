@@ -79,7 +79,8 @@ test.describe('on a phone that is on its side', () => {
     test('the diagram has the whole height, and the buttons are in view', async ({ page }) => {
         await page.goto('#/sandbox/raft/first-election');
         await expect(server(page, 'S1')).toBeVisible();
-        await expect(button(page, 'Step')).toBeInViewport({ ratio: 1 });
+        for (const name of ['Step', 'More', 'Enlarge the diagram', 'Next', 'Try'])
+            await expect(button(page, name)).toBeInViewport({ ratio: 1 });
         await expect(diagram(page)).toBeInViewport({ ratio: 0.99 });
         expect((await diagram(page).boundingBox())?.height).toBeGreaterThan(300);
     });

@@ -173,6 +173,21 @@ test('Settings has the main settings, and leads to the rest and to Set up', asyn
     await expect(button(page, 'Run from here')).toBeVisible();
 });
 
+test('a menu opens above its button, and scrolls rather than covering it', async ({ page }) => {
+    await page.goto(elected);
+    for (const name of ['Break a rule', 'Settings']) {
+        const opener = await pointOf(button(page, name), 0, 0);
+        await button(page, name).click();
+        const menu = page.getByRole('dialog', { name });
+        await expect(menu).toBeInViewport({ ratio: 1 });
+        const corner = await pointOf(menu, 0, 1);
+        expect(corner.x).toBeCloseTo(opener.x, 0);
+        expect(corner.y).toBeLessThan(opener.y);
+        await expectAccessible(page);
+        await page.keyboard.press('Escape');
+    }
+});
+
 test('a chart keeps a faint copy of its curves after an action in the past', async ({ page }) => {
     await page.goto(linkTo('topic balance\nservers a b c\narrivals 6\nservice 300 ms\nrun 8 s\n'));
     await expect(server(page, 'b')).toBeVisible();
@@ -228,5 +243,14 @@ test.describe('on a phone', () => {
         await chooseFrom(page, 'Try', 'Break a rule');
         await page.getByRole('checkbox').first().tap();
         await expect(chooser(page)).toContainText('Your run');
+    });
+
+    test('one tap pauses a run that is playing', async ({ page }) => {
+        await page.goto(elected);
+        await chooseFrom(page, 'Try', 'Play');
+        await expect(button(page, 'Pause')).toBeInViewport({ ratio: 1 });
+        await expectAccessible(page);
+        await button(page, 'Pause').tap();
+        await expect(button(page, 'Pause')).toBeHidden();
     });
 });

@@ -36,6 +36,9 @@ function placeNear(dialog: HTMLElement, opener: Element | null, anchor?: DOMRect
     const row = anchor
         ? null
         : opener?.closest('.stage-row, .inspect-bar')?.getBoundingClientRect();
+    // So does a menu above its row, unless the row is beside the diagram or scrolled far up.
+    if (row && row.top > innerHeight / 2)
+        dialog.style.setProperty('--bottom', `${innerHeight - row.top + margin / 2}px`);
     const above =
         row && control
             ? { x: control.left - margin, y: row.top - dialog.offsetHeight - 1.5 * margin }

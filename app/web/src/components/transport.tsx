@@ -55,7 +55,12 @@ export function CueButtons({ cues, run }: { cues: CueControls; run: RunCommand }
             <Tool id="next" kind="primary" run={run} label={nextLabel} isDisabled={!canGoOn}>
                 <Icon name="forward" />
             </Tool>
-            <Tool id="play" kind="quiet" run={run} label={isPlaying ? 'Pause' : undefined}>
+            <Tool
+                id="play"
+                kind={isPlaying ? 'quiet pause' : 'quiet'}
+                run={run}
+                label={isPlaying ? 'Pause' : undefined}
+            >
                 <Icon name={isPlaying ? 'pause' : 'play'} />
             </Tool>
         </Cached>

@@ -106,7 +106,7 @@ export function FlawsDialog({
     const flawSet = flaws.list.map((flaw) => flaw.isOn).join();
     const search = useMemo(() => store.query('searchOptions', {}), [store, flawSet]);
     return (
-        <Dialog title={store.command('flaws').label} onClose={onClose}>
+        <Dialog title={store.command('flaws').label} isPopup kind="flaws-popup" onClose={onClose}>
             <fieldset class="choices">
                 <legend class="muted">
                     Turn on a flaw to see why the protocol needs that rule.
