@@ -122,10 +122,17 @@ test('progress exported by 0.5.0 is imported', async ({ page }) => {
     await expectProgressOf050(page);
 });
 
+/** A run opens with a sentence about its situation, so this repeats its last step to hear that. */
+async function expectLastStep(page: Page, step: number, sentence: string) {
+    await expect(position(page)).toContainText(`Step ${step} `);
+    for (const name of ['Step back', 'Step']) await button(page, name).click();
+    await expect(position(page)).toContainText(`Step ${step} `);
+    await expect(page.getByRole('log')).toContainText(sentence);
+}
+
 test('a link shared by 0.5.0 opens at its step', async ({ page }) => {
     await page.goto(read('0.5.0', 'share-fragment.txt').trim());
-    await expect(page.locator('.position')).toContainText('Step 68 ');
-    await expect(page.getByRole('log')).toContainText('n42 acknowledges the ping from n1.');
+    await expectLastStep(page, 68, 'n42 acknowledges the ping from n1.');
 });
 
 test('a comparison shared by 0.6.0 opens with the same results', async ({ page }) => {
@@ -158,9 +165,8 @@ test('the skills and the exam of 0.6.0 are restored', async ({ page }) => {
 });
 
 async function expectSystemOf070(page: Page) {
-    await expect(position(page)).toContainText('Step 95 ');
     await expect(item(page, 'part/cache')).toBeAttached();
-    await expect(page.getByRole('log')).toContainText('Request 30 succeeds after 11 ms.');
+    await expectLastStep(page, 95, 'Request 30 succeeds after 11 ms.');
 }
 
 test('the links of 0.7.0 open', async ({ page }) => {
@@ -185,7 +191,7 @@ test('the progress and the runs of 0.7.0 are restored', async ({ page }) => {
     await page.goto('#/sandbox/paxos?resume');
     await chooseFrom(page, 'Menu', 'File', 'Recent runs', /^Run left on/);
     await expect(position(page)).toContainText('Step 5 ');
-    await expect(page.getByRole('log')).toContainText('A2 crashes.');
+    await expect(page.getByRole('log')).toContainText('A2 crashes, but x stays chosen.');
     await page.goto('#/sandbox/design?resume');
     await expectSystemOf070(page);
 });

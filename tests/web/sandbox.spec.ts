@@ -39,7 +39,7 @@ test('every topic steps forward and back, and has all its tabs', async ({ page }
         ).toBeVisible();
         await expect(diagram(page).locator('[data-i]').first()).toBeAttached();
         // It can open between two steps, with messages in flight.
-        for (const name of ['Step', 'Step back']) await button(page, name).click();
+        for (const id of ['step', 'back']) await page.locator(`[data-command=${id}]`).click();
         const start = await stateMarkup(page);
         await page.keyboard.press('Shift+ArrowRight');
         await expect(position(page)).toContainText(`Step ${opening + 1} `);

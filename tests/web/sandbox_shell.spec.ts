@@ -28,12 +28,17 @@ test('a command takes one click, and the leader is the first server to crash', a
 test('the timeline keeps its scale, and leads to its milestones', async ({ page }) => {
     await page.goto('#/sandbox/raft/first-election');
     const label = page.locator('.milestone', { hasText: 'elected' }).first();
-    await expect(label).toBeVisible();
-    const ticks = await page.locator('.tick').allInnerTexts();
-    await expect(page.locator('.diamond.reached')).toHaveCount(0);
-    await button(page, 'Next').click();
     await expect(page.locator('.diamond.reached')).toHaveCount(1);
+    const ticks = await page.locator('.tick').allInnerTexts();
+    // Nothing names a future event.
+    await expect(page.locator('.milestone')).toHaveCount(0);
+    await button(page, 'Next').click();
+    await expect(page.locator('.diamond.reached')).toHaveCount(2);
+    await expect(label).toHaveCount(0);
+    await page.getByLabel('Timeline').press('End');
+    await expect(page.locator('.diamond.reached')).toHaveCount(5);
     await label.click();
+    await expect(page.locator('.diamond.reached')).toHaveCount(4);
     await expect(page.getByRole('log')).toContainText('leader');
     await expect(page.locator('.tick')).toHaveText(ticks);
     const rail = page.locator('.rail');

@@ -79,8 +79,11 @@ test('a package reports the first-attempt score and resumes from the platform', 
         element.src = 'about:blank';
     });
     await expectFinishedOnce(page);
-    // The fixture has set this key.
-    expect(await page.evaluate(() => Object.keys(localStorage))).toEqual(['lockstep/shuffle']);
+    // The fixture has set these keys.
+    expect(await page.evaluate(() => Object.keys(localStorage).sort())).toEqual([
+        'lockstep/inspect',
+        'lockstep/shuffle',
+    ]);
 
     // With nothing in the browser's storage, this is the same as another computer.
     frame = await launch(page, site, committed);

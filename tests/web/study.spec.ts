@@ -253,7 +253,12 @@ test.describe('on a phone', () => {
     test.use(phone);
 
     test('a lesson shows the panel that it points at', async ({ page }) => {
+        // A short log sits under its server.
         await page.goto('#/lesson/raft/leader-crash');
+        await new Student(page, 'mouse').continueToTask();
+        await expect(page.locator('[data-i="cell/S2/1"]')).toBeVisible();
+        await page.goto('#/lesson/raft/next-index?page=a-follower-that-truncates-too-eagerly');
+        await expect(page.locator('[data-i="log/S2"]')).toBeVisible();
         await new Student(page, 'mouse').continueToTask();
         await expect(button(page, 'Logs')).toHaveAttribute('aria-pressed', 'true');
     });

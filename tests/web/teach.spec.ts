@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { chooseFrom } from './support/commands';
-import { linkTo } from './support/diagram';
+import { linkTo, servers } from './support/diagram';
 import { download, unzip } from './support/exports';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 import { courses, lessonsOf } from './support/lessons';
@@ -137,15 +137,14 @@ test('the switch keeps the undo history, and each export shows the current run',
     page,
 }) => {
     await page.goto(linkTo('topic raft\nservers 3\nstep 7\n'));
-    const servers = page.locator('.canvas [data-i^="server/"]:not([data-o])');
     await page.getByRole('tab', { name: 'All settings' }).click();
     await button(page, 'More servers').click();
-    await expect(servers).toHaveCount(4);
+    await expect(servers(page)).toHaveCount(4);
     await chooseFrom(page, 'Export', /^Save as image/);
     await expect(page.locator('.export-preview')).toContainText('S4');
     await page.keyboard.press('Escape');
     await button(page, 'Undo').click();
-    await expect(servers).toHaveCount(3);
+    await expect(servers(page)).toHaveCount(3);
     await expect(position(page)).toContainText('Step 7 ');
     await chooseFrom(page, 'Export', /^Save as image/);
     await expect(page.locator('.export-preview')).not.toContainText('S4');
@@ -216,7 +215,7 @@ test.describe('when the download fails', () => {
         await expect(button(page, 'Export')).toBeFocused();
         await button(page, 'Step').click();
         await expect(position(page)).toContainText('Step 9 ');
-        await expect(page.locator('[data-i^="server/"]:not([data-o])')).toHaveCount(3);
+        await expect(servers(page)).toHaveCount(3);
     });
 });
 

@@ -11,6 +11,9 @@ export const linkTo = (script: string) => `#/run/${deflateSync(script).toString(
 export const diagram = (page: Page) => page.locator('.canvas > svg');
 export const item = (page: Page, id: string) => page.locator(`[data-i="${id}"]`);
 export const server = (page: Page, name: string) => item(page, `server/${name}`);
+/** It leaves out the marks that belong to a server, such as its highlight. */
+export const servers = (page: Page) =>
+    diagram(page).locator('[data-i^="server/"]:not([data-o], [data-i$="/highlight"])');
 export const narration = (page: Page) => page.getByRole('log', { name: 'Narration' });
 export const position = (page: Page) => page.locator('.position');
 
