@@ -13,7 +13,8 @@ namespace {
 constexpr int solidCellCost = 2000;
 constexpr int lineCellCost = 500;
 constexpr int routeCellCost = 100;
-constexpr double routeWidth = 24;
+constexpr double routeWidth = 36;
+constexpr double chartHeight = 50;
 constexpr int backgroundCellCost = 1;
 
 }  // namespace
@@ -30,10 +31,16 @@ Coverage::Coverage(const drawing::Figure& figure, drawing::Time time, bool inclu
             const bool isLink = mark.layer == drawing::Layer::links &&
                                 std::holds_alternative<drawing::Path>(part.shape);
             if (includesRoutes && isLink) addOutline(part, mark.place, routeWidth, routeCellCost);
+            // A chart grows upward from its axis.
+            if (includesRoutes && part.key == "x-axis") {
+                const drawing::Rect axis = moved(boundsOf(part), mark.place);
+                fill({axis.x, axis.y - chartHeight, axis.width, chartHeight}, routeCellCost);
+            }
         }
         if (includesRoutes && mark.flight)
             addLine(mark.flight->from, mark.flight->to, routeWidth, routeCellCost);
     }
+    if (includesRoutes) addWaysBetweenNodes(figure);
     const std::size_t stride = columns_ + 1;
     for (std::size_t y = 1; y <= rows_; ++y) {
         for (std::size_t at = y * stride + 1; at < (y + 1) * stride; ++at)
@@ -41,10 +48,26 @@ Coverage::Coverage(const drawing::Figure& figure, drawing::Time time, bool inclu
     }
 }
 
+// A response may fly straight back to its client, where no link is drawn.
+void Coverage::addWaysBetweenNodes(const drawing::Figure& figure) {
+    constexpr std::size_t maxNodes = 12;
+    std::vector<drawing::Rect> nodes;
+    for (const drawing::Mark& mark : figure.marks)
+        if (mark.role == drawing::Role::node && nodes.size() < maxNodes)
+            nodes.push_back(boundsOf(mark));
+    const auto bottomOf = [](const drawing::Rect& node) {
+        return drawing::Point{node.center().x, node.bottom()};
+    };
+    for (std::size_t a = 0; a < nodes.size(); ++a)
+        for (std::size_t b = 0; b < a; ++b)
+            addLine(bottomOf(nodes[a]), bottomOf(nodes[b]), routeWidth, routeCellCost);
+}
+
 void Coverage::addPart(const drawing::Part& part, drawing::Point place, double largeArea) {
     if (part.style.opacity == 0 || (!part.style.fill && !part.style.stroke && !part.bitmap)) return;
     const drawing::Rect bounds = moved(boundsOf(part), place);
     const bool isLarge = bounds.width * bounds.height > largeArea;
+    if (isLarge && !part.style.stroke && part.style.fill.ink == drawing::Ink::ground) return;
     const bool isLine = !part.style.fill && !std::holds_alternative<drawing::Box>(part.shape);
     if ((!isLine && !isLarge) || std::holds_alternative<drawing::Text>(part.shape))
         return fill(bounds, solidCellCost);

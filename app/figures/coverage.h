@@ -19,6 +19,7 @@ public:
     double costOf(const drawing::Rect& rect) const;
 
 private:
+    void addWaysBetweenNodes(const drawing::Figure& figure);
     void addPart(const drawing::Part& part, drawing::Point place, double largeArea);
     void fill(const drawing::Rect& rect, int cost);
     void addOutline(const drawing::Part& part, drawing::Point place, double width, int cost);

@@ -19,6 +19,8 @@ namespace {
 
 constexpr double cardDetailSize = 13.5;
 constexpr double cardLinkHeight = 22;
+// For a place too far from the subject. Covering anything costs more.
+constexpr double farCost = 300;
 
 // The shape that stands for a node or a token, without the labels around it.
 const Part* bodyOf(const Mark& mark) {
@@ -262,7 +264,7 @@ double crossingCost(const Coverage& taken, Point start, Point end) {
     double cost = 0;
     for (int i = 0; i * Coverage::cellSize < length; ++i)
         cost += taken.costOf(around(start + unit(end - start) * (i * Coverage::cellSize), {0, 0}));
-    return cost * share;
+    return std::min(cost * share, farCost / 2);
 }
 
 }  // namespace
@@ -277,8 +279,7 @@ const Mark* subjectOf(const Figure& figure, const CueCard& card) {
 
 Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time) {
     constexpr double idealGap = 26;
-    constexpr double farGap = 100;   // a little under 120 px in the window
-    constexpr double farCost = 300;  // less than covering anything
+    constexpr double farGap = 100;  // a little under 120 px in the window
     constexpr double idealWidth = 270;
     const Rect area = grown(Rect{0, 0, figure.size.width, figure.size.height}, -cueMargin);
     const std::vector<CardWord> words = wordsOfCard(figure, card);
@@ -299,8 +300,13 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
     Figure highlighted = figure;
     if (subject) addHighlight(highlighted, std::string(subject->id.key()));
     const Coverage taken(highlighted, time, card.keepsRunning);
-    // While the run goes on, tokens and labels may appear anywhere among the nodes.
-    const Rect busy = card.keepsRunning ? nodes : Rect();
+    // While the run goes on, only the diagram's margins are sure to stay free.
+    std::erase_if(highlighted.marks, [](const Mark& mark) { return mark.id.kind() == "add-node"; });
+    const Coverage drawn(highlighted, time, false);
+    const auto isExposed = [&](const Rect& rect) {
+        return card.keepsRunning && drawn.costOf({0, rect.y, area.right(), rect.height}) > 0 &&
+               drawn.costOf({rect.x, 0, rect.width, area.bottom()}) > 0;
+    };
     Rect best;
     double lowest = std::numeric_limits<double>::infinity();
     for (const double width :
@@ -315,8 +321,8 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
                 const Rect rect{area.x + column * Coverage::cellSize,
                                 area.bottom() - box.height - row * Coverage::cellSize, box.width,
                                 box.height};
-                double cost = shapeCost + taken.costOf(grown(rect, card.keepsRunning ? 9 : 3)) +
-                              (overlap(rect, busy) ? farCost / 2 : 0);
+                double cost =
+                    shapeCost + taken.costOf(grown(rect, 3)) + (isExposed(rect) ? farCost / 2 : 0);
                 if (cost >= lowest) continue;
                 const auto [start, end] = tailOf(rect, target);
                 const double gap = distance(start, end);

@@ -166,8 +166,8 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
 
 PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, Size space, double footer,
                             Narrowing narrowing) {
-    constexpr double gutter = 190;
-    constexpr double widestTallPanel = 1.45;
+    constexpr double gutter = 215;
+    constexpr double widestTallPanel = 1.35;
     const double band = cueStripHeight(space);
     const auto layOut = [&](double reserved) {
         return layOutPanels(panels, {space.width, space.height - reserved}, footer, narrowing);

@@ -8,7 +8,6 @@
 #include "figures/aliases.h"
 #include "figures/caption.h"
 #include "figures/controls.h"
-#include "figures/cue_space.h"
 #include "figures/edits.h"
 #include "figures/kit/marks.h"
 #include "figures/panel_layout.h"
@@ -62,8 +61,6 @@ Panels choosePanels(const Diagram& diagram, const View& view, double footer) {
         if (panel.kind == PanelKind::extra) continue;
         (panel.kind == PanelKind::essential ? essential : optional).push_back(&panel);
     }
-    // A panel that nobody has asked for must not take the callout's second band.
-    if (view.hasCueSpace && !hasCueBelow(view.size)) footer += cueStripHeight(view.size);
     return withOptional(std::move(essential), optional, view, footer);
 }
 

@@ -14,10 +14,10 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given b slow=3
-      note "**Round robin** gives the servers equal turns, but server b is three times slower." at b why "The load balancer only counts turns. It does not check how busy a server is." auto
+      note "**Round robin** gives the servers equal turns, but server b is three times slower." at b hide totals why "The load balancer only counts turns. It does not check how busy a server is." auto
       run until queue.b >= 12
       expect queue.a < 4 and queue.c < 4
-      note "Round robin ignores load, so requests pile up at slow server b while a and c keep up." at b try "switch to least connections" "policy least-connections" why "Server b gets a third of the requests, which is more than it can finish."
+      note "Round robin ignores load, so requests pile up at slow server b." at b try "least connections" "policy least-connections" why "Server b gets a third of the requests, which is more than it can finish."
   - name: Least connections
     id: least-connections
     description: With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests.

@@ -5,7 +5,7 @@ scenarios:
     description: A circuit breaker stops calls to a failing service, the dependency. It opens after three failures in a row, and tries again 2 s later.
     actions: [succeed, fail, down, up]
     settings: [trip, wait, errors]
-    panels: [graph, states, calls]
+    panels: [graph, states]
     rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
     script: |
       topic breaker
@@ -300,6 +300,9 @@ rules:
         events: [breaker.no_thread]
         values: "pool size {threads}"
       - text: "otherwise ask the breaker"
+        when: dial.throttle = none
+      - text: "otherwise ask the throttle"
+        when: dial.throttle != none
   - title: While closed or disabled
     code: breaker/breaker#let-through
     reason: Until the breaker opens, it has no effect on the calls.

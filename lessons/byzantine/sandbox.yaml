@@ -5,7 +5,7 @@ scenarios:
     description: Loyal lieutenants must agree on the order from their commander, C, although anyone might lie. They compare what they heard, but L3 is a traitor.
     actions: [order, traitor, tell]
     settings: [servers, faults]
-    panels: [cluster, values]
+    panels: [cluster]
     rules: [The commander in OM(m), A lieutenant in OM(m), A lieutenant decides, A traitor]
     script: |
       topic byzantine

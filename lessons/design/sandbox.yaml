@@ -2,7 +2,7 @@ scenarios:
   - name: Find the bottleneck
     id: find-the-bottleneck
     description: Three web servers share one database. Select + on an arrow to insert a part.
-    actions: [burst, slow, crash, restart, flush]
+    actions: [burst, crash, restart]
     settings: [users.arrivals, keys, zipf]
     panels: [system, goodput]
     rules: [A request arrives, A service calls other parts]
@@ -19,7 +19,7 @@ scenarios:
       note "Three web servers share one database. Which part limits the system?" at "part/db" why "A system can go no faster than its slowest part, the bottleneck." auto
       run 39 s
       expect bottleneck = db and queue.web > 100
-      note "Requests pile up at the web servers, but the database is the **bottleneck**. Select + on its arrow to insert a cache." at "part/web" try "give the database more workers" "workers db 4" why "Each web worker waits for the database, so more web servers would not help."
+      note "Requests wait at the web servers, but the **bottleneck** is the database." at "part/web" try "more database workers" "workers db 4" why "Each web worker waits for the database, so more web servers would not help."
   - name: A lost cache server
     id: a-lost-cache-server
     description: One of three cache servers is down for 5 s. The database handles 20 requests per second, and a miss gets three attempts of 500 ms each.
@@ -505,7 +505,9 @@ events:
   - event: design.unreachable
     causes:
       - {after: server.crashed, since: server.restarted}
+  - {event: design.checked, at: ["part/{part}", chart/goodput]}
   - event: design.no_route
+    at: ["part/{part}", chart/goodput]
     causes:
       - {after: [design.marked_down, server.crashed], since: [design.marked_up, server.restarted]}
   - event: design.rejected

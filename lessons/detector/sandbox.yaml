@@ -18,7 +18,7 @@ scenarios:
       run until S3.by-timeout = suspected
       run until S3.by-timeout = trusted
       expect S2.by-timeout = suspected and false.timeout = 1
-      note "S1 suspected both servers, because a pause looks exactly like a crash." at S1 try "pause S3 with a 10 s timeout" "timeout 10 s" "pause S3 6 s" why "No timeout can tell the two apart. A longer one raises fewer false alarms, but detects crashes later."
+      note "S1 suspected both, because a pause looks like a crash." at S1 try "a longer timeout" "timeout 10 s" "pause S3 6 s" why "No timeout can tell the two apart. A longer one raises fewer false alarms, but detects crashes later."
   - name: Timeout too short
     id: timeout-too-short
     description: The network delay varies so much that a 1.2 s timeout keeps raising false alarms.
@@ -381,6 +381,7 @@ events:
   - {event: network.healed, at: [S1, Lock, A]}
   - {event: detector.acknowledged, tell: always}
   - {event: detector.informed, tell: always}
+  - {event: network.cut, at: ["{from}", S1, Lock, A]}
   - {event: server.crashed, at: ["{server}", S1, Lock, A]}
   - {event: server.restarted, at: ["{server}", S1, Lock, A]}
   - {event: server.slowed, at: ["{server}", S1, Lock, A]}

@@ -8,11 +8,11 @@ scenarios:
     rules: [A service receives a request, A service calls another service, A service finishes]
     script: |
       topic observe
-      note "One purchase passes through five services. To see where its time goes, we need a **trace**: a timeline of their work." at front why "Each service sees only its own part of a request. A shared trace ID ties the parts together." auto
+      note "One purchase passes through five services. To see where its time goes, we need a **trace**: a timeline of their work." at front hide details why "Each service sees only its own part of a request. A shared trace ID ties the parts together." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect trace.1 contains mail and not (critical.1 contains mail)
-      note "The user waited for every service except mail. The work that the response waited for is the **critical path**." at trace try "slow down mail" "slow mail x10" "request" why "Only speeding up work on the critical path can make a request faster."
+      note "The work that the user waited for, all but mail, is the **critical path**." at trace try "slow down mail" "slow mail x10" "request" why "Only speeding up work on the critical path can make a request faster."
   - name: Slow service
     id: slow-service
     description: One service and its network links are ten times slower than usual. Follow the critical path to find that service.
@@ -53,7 +53,7 @@ scenarios:
     script: |
       topic observe
       offset pay -200 ms
-      note "Each service stamps its log lines with its own clock, and the pay service's clock is 200 ms behind." at log why "The difference between two machines' clocks is called clock skew." auto
+      note "Each service stamps its log lines with its own clock, and the pay service's clock is 200 ms behind." why "The difference between two machines' clocks is called clock skew." auto
       request
       run until overall.open = 0 and mail.rate = 1
       expect log.1 = pay front cart stock mail

@@ -3,7 +3,7 @@ scenarios:
   - name: A chosen value is final
     id: a-chosen-value-is-final
     description: Three acceptors must agree on one value and never change it. Proposer P1 wants x. A moment later, its rival P2 will try to get y chosen instead.
-    actions: [propose, crash, partition]
+    actions: [propose, crash, {verb: partition, label: Partition}]
     settings: [proposers, acceptors, backoff]
     panels: [cluster]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]

@@ -20,7 +20,7 @@ scenarios:
       up
       run until overall.open = 0
       expect goodput = 1 and attempts = 5
-      note "Doubling the delay let five attempts outlast a two-second outage. This is **exponential backoff**." at client try "repeat with constant backoff" "backoff constant" "down" "call" why "The delays were 200, 400, 800, and 1,600 ms. Four constant delays would have covered only 800 ms."
+      note "Doubling each delay, or **exponential backoff**, let five attempts outlast the outage." at client try "constant backoff" "backoff constant" "down" "call" why "The delays were 200, 400, 800, and 1,600 ms. Four constant delays would have covered only 800 ms."
   - name: Flaky service
     id: flaky-service
     description: Some attempts fail, and the clients retry with exponential backoff.

@@ -6,7 +6,7 @@ scenarios:
     chart: moved
     actions: [add, remove, trace]
     settings: [scheme, vnodes, keys]
-    panels: [ring, shares]
+    panels: [ring]
     rules: [Look up a key, A server joins, A server leaves, After any change]
     script: |
       topic ring
@@ -54,12 +54,12 @@ scenarios:
       scheme mod
       hash number
       keys 12
-      note "With **mod N**, a key's server is its hash modulo the number of servers. What happens when that number changes?" at "key/k5" why "Here a key's hash is its number. For k5, 5 mod 3 = 2, which is server c, counting from 0." auto
+      note "With **mod N**, a key's server is its hash modulo the number of servers. What happens when that number changes?" at c why "Here a key's hash is its number. For k5, 5 mod 3 = 2, which is server c, counting from 0." auto
       lookup k5
       add d
       lookup k5
       expect moved = 9
-      note "Adding one server moved 9 of the 12 keys. A fair share for d would have taken only 3." at "key/k5" try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes. For k5, 5 mod 3 = 2, but 5 mod 4 = 1."
+      note "Adding one server moved 9 of the 12 keys. A fair share for d would have taken only 3." at d try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes. For k5, 5 mod 3 = 2, but 5 mod 4 = 1."
   - name: Add a server to a ring
     id: add-a-server-to-a-ring
     description: When a server joins or leaves, only the keys on its arc move.
@@ -438,9 +438,9 @@ situations:
     after: ring.owner_found
     if: dial.scheme = mod and flaws = none
     label: ["{key} → {server}", Owner found]
+    at: "{server}"
     say: Key {key} belongs to {server}, because its hash mod N is that server's number.
     why: N is the number of servers, and they are numbered from 0.
-    at: ["key/{key}", "{server}"]
 answers:
   - after: ring.keys_moved
     if: dial.scheme = ring and flaws = none and event.left > 1 and moved = {left}

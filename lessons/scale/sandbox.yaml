@@ -220,6 +220,7 @@ events:
     at: [queue, workers]
     cases:
       - {with: idle, label: "Job {job} waits", title: "Job {job} waits although W{idle} is idle.", at: [queue, workers]}
+  - {event: scale.stays_idle, at: [workers, queue]}
   - event: scale.rejected
     tell: never
     label: "Job {job} rejected"

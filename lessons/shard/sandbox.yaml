@@ -2,7 +2,7 @@ scenarios:
   - name: Routing by hash slot
     id: routing-by-hash-slot
     description: The data is split among three servers, called shards. Each key hashes to one of 16,384 slots, and each shard owns a range of slots.
-    actions: [put, get, add]
+    actions: [{verb: put, label: Write}, {verb: get, label: Read}]
     settings: [servers, directory]
     panels: [cluster]
     rules: [Client sends a request, Shard receives a request]
@@ -19,7 +19,7 @@ scenarios:
       get bob
       run until open = 0
       expect answer = 4 and redirects = 0
-      note "Each key's hash picked its shard, so reading bob involved only one server." at S2 try "add a shard" "add S4" why "Requests for different keys go to different shards, so adding shards adds capacity."
+      note "The hash picks the shard, so reading bob took one server." at S2 try "add a shard" "add S4" why "Requests for different keys go to different shards, so adding shards adds capacity."
   - name: Adding a shard
     id: adding-a-shard
     description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale.

@@ -6,7 +6,7 @@ scenarios:
     chart: in-transit
     actions: [snapshot, transfer, drop]
     settings: [servers]
-    panels: [cluster, ledger]
+    panels: [cluster]
     rules: [Process records its state, Marker-sending rule, Marker-receiving rule (channel c), Transfer arrives on channel c, Termination]
     script: |
       topic snapshot
@@ -16,7 +16,7 @@ scenarios:
       snapshot A
       run until snapshot = complete
       expect recorded-total = 300 and recorded-transit = 20
-      note "The recorded balances total $280, and the $20 in transit makes $300. This is a **consistent snapshot**." at ledger try "repeat and lose a marker" "snapshot A" "drop marker A->B" why "On each channel, the marker separates the transfers sent before the snapshot from those sent after it."
+      note "The recorded balances total $280, and the $20 in transit makes $300. This is a **consistent snapshot**." at A try "repeat and lose a marker" "snapshot A" "drop marker A->B" why "On each channel, the marker separates the transfers sent before the snapshot from those sent after it."
   - name: A busy bank
     id: a-busy-bank
     description: Four branches keep sending money during the snapshot.

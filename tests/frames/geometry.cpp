@@ -228,7 +228,9 @@ std::vector<std::string> coveredBy(const Rect& callout, const drawing::Figure& f
         if (mark.id.kind() == figures::cueCardId) continue;
         for (const Part& part : mark.parts) {
             const Painted one{&mark, &part, moved(boundsOf(part), mark.place), 0};
-            if (part.style.opacity < faintest || (!part.style.fill && !part.style.stroke) ||
+            const bool isPainted = part.style.stroke ||
+                                   (part.style.fill && part.style.fill.ink != drawing::Ink::ground);
+            if (part.style.opacity < faintest || !isPainted ||
                 !overlap(one.rect, grown(callout, -graze)))
                 continue;
             if (std::holds_alternative<drawing::Text>(part.shape) || enters(one, callout))

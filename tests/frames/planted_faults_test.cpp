@@ -275,7 +275,15 @@ TEST(PlantedFaults, ARequestIsInTwoPlaces) {
 TEST(PlantedFaults, TheSentenceAndTheTokenHaveDifferentNumbers) {
     const auto rename = [](Frame& frame) {
         frame.cue = session::cueOfStep(*frame.run, lesson::builtInSandbox("system"));
-        if (tells(frame, "balance.picked")) frame.cue->sentence = "Request 9999 goes to S1.";
+        if (!tells(frame, "balance.picked")) return;
+        frame.cue->sentence = "Request 9999 goes to S1.";
+        // In the sandbox, only a token that the user follows has its number.
+        const drawing::ItemId token =
+            frame.topic->timeStep(frame.run->events(), frame.run->world()).token;
+        for (drawing::Mark& mark : frame.figure.marks)
+            if (mark.id == token && !mark.find("text"))
+                mark.label("text", std::to_string(token.number().value_or(0)), {}, 11,
+                           drawing::Weight::regular, drawing::Ink::text);
     };
     EXPECT_THAT(failuresWith(firstScenario("system"), rename), Contains(Check::identity));
 }

@@ -54,12 +54,14 @@ std::set<std::string> screensOf(const std::string& script, double seconds,
 }
 
 // The screen at the end of a script.
-std::string lastScreenOf(const std::string& script, const std::vector<std::string>& panels = {}) {
+std::string lastScreenOf(const std::string& script, const std::vector<std::string>& panels = {},
+                         std::optional<lesson::View> lessonView = {}) {
     std::vector<Fault> errors;
     const auto run = lesson::playScript({script, {}}, topics(), errors);
     if (!run) return errors.front().message;
     std::string words;
-    Viewer viewer(run, [&](const Frame& frame) { words = wordsOf(frame); });
+    Viewer viewer(
+        run, [&](const Frame& frame) { words = wordsOf(frame); }, std::move(lessonView));
     viewer.setPanels(panels);
     // The step's own sentence, whatever the run's cues are.
     viewer.simulation().playback.jumpTo(
@@ -278,7 +280,8 @@ TEST(ReportedWords, TheBreakersRulesFollowItsSettings) {
     EXPECT_THAT(lastScreenOf("topic breaker\nclient-errors failure\nbad-request"),
                 AllOf(HasSubstr("HTTP 400: record a failure"), Not(HasSubstr("HTTP 400: ignore"))));
     EXPECT_THAT(lastScreenOf("topic breaker\ntrip count-window 2\nminimum-calls 2\nprobes "
-                             "2\nfail\nfail\nhalf-open\nslow"),
+                             "2\nfail\nfail\nhalf-open\nslow",
+                             {}, lesson::View()),
                 HasSubstr("fail or are slow"));
 }
 
@@ -297,7 +300,7 @@ TEST(ReportedWords, APreVoteIsNeitherAVoteNorATimeout) {
 
 TEST(ReportedWords, AProposerCountsRepliesRatherThanAcceptances) {
     EXPECT_THAT(screensOf("topic paxos\nquorum1 3\nquorum2 1\npropose P1 x", 40),
-                AllOf(somewhere("counted 0, needs 1"), nowhere("accepted 0"), nowhere("0 accepted"),
+                AllOf(somewhere("heard 0, needs 1"), nowhere("accepted 0"), nowhere("0 accepted"),
                       nowhere("proves nothing")));
 }
 

@@ -75,13 +75,17 @@ bool hasFreePlace(const Frame& frame, drawing::Size size, const drawing::Rect& s
     constexpr double pitch = 12;
     constexpr double margin = 20;
     const drawing::Figure shown = at(frame.figure, frame.time.count());
+    const bool keepsRunning = session::cardOf(*frame.cue, frame.run->setup()).keepsRunning;
     const drawing::Rect screen{0, 0, shown.size.width, shown.size.height};
     for (int row = 1; row * pitch < screen.height; ++row) {
         for (int column = 1; column * pitch < screen.width; ++column) {
             const drawing::Rect place{column * pitch, row * pitch, size.width, size.height};
+            // Under a sentence that keeps running, only an empty row is sure to stay free.
+            const drawing::Rect needed =
+                keepsRunning ? drawing::Rect{0, place.y, screen.width, place.height} : place;
             if (gapBetween(place, subject) < reach - margin &&
                 contains(screen, grown(place, pitch)) &&
-                coveredBy(grown(place, margin), shown).empty())
+                coveredBy(grown(needed, margin), shown).empty())
                 return true;
         }
     }
@@ -95,7 +99,8 @@ void checkDistance(const Frame& frame, const drawing::Rect& callout, Findings& f
         subjectOf(frame.figure, session::cardOf(*frame.cue, frame.run->setup()));
     if (!mark) {
         // Without an event or a named subject, it is about the whole run: "The run starts here."
-        if (frame.cue->event || !frame.cue->subjects.empty())
+        if (frame.cue->event || !frame.cue->subjects.empty() ||
+            (frame.isScenario && frame.cue->source == session::Cue::Source::note))
             findings.push_back({Check::distance, "“" + frame.sentence() + "” points at nothing"});
         return;
     }
@@ -127,8 +132,8 @@ void StageWatch::checkTiming(const Frame& frame, Findings& findings) {
     since_ = frame.seconds;
 }
 
-// Nothing moves a node in a scenario, and no crash, partition or setting does in any run. A node
-// may change its shape with its role. When a node or a panel comes or goes, the others make room.
+// No crash, partition or setting moves a node, and a scenario's layout never shifts as a whole. A
+// node may change its shape with its role. When a node or a panel comes or goes, others make room.
 void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     constexpr double maxShift = 2;
     constexpr double maxGrowth = 1.2;
@@ -143,12 +148,14 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     const auto nameOf = [](const auto& node) { return node.first; };
     const bool isChanged = std::exchange(panels_, frame.panels) != frame.panels ||
                            !std::ranges::equal(before, nodes, {}, nameOf, nameOf);
-    isSettling_ = isChanged || (isSettling_ && (before != nodes || !frame.isAtRest));
-    for (const auto& [name, place] : nodes)
-        if (!before.empty() && !before.contains(name)) newcomers_.insert(name);
+    isSettling_ = isChanged || (isSettling_ && (before != nodes || !frame.cue));
     const auto isShared = [](const Event& event) { return session::isSharedEvent(*event.kind); };
     const bool isFault = std::ranges::any_of(frame.run->events(), isShared);
-    if (isSettling_ || !(frame.isScenario || isFault)) return;
+    const auto hasMoved = [&](const auto& node) {
+        return distance(before.at(node.first).corner(), node.second.corner()) > 2 * maxShift;
+    };
+    if (isSettling_ || !(isFault || (frame.isScenario && std::ranges::all_of(nodes, hasMoved))))
+        return;
     for (const auto& [name, now] : nodes) {
         const drawing::Rect& old = before.at(name);
         const double shift = distance(old.corner(), now.corner());
@@ -156,8 +163,7 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
         const double size = std::max(now.width, now.height);
         const bool isResized = std::max(size, oldSize) > maxGrowth * std::min(size, oldSize) &&
                                std::min(size, oldSize) > 0;
-        // A newcomer may wait outside until it has joined.
-        if ((shift <= maxShift || (newcomers_.contains(name) && !isFault)) && !isResized) continue;
+        if (shift <= maxShift && !isResized) continue;
         findings.push_back({Check::layout, isResized
                                                ? "a node changes its size"
                                                : fmt::format("a node moves by {:.0f}", shift)});

@@ -27,7 +27,6 @@ private:
     std::optional<drawing::Rect> callout_;
     std::map<std::string, drawing::Rect> nodes_;
     std::vector<std::string> panels_;
-    std::set<std::string> newcomers_;
     bool isSettling_ = false;
 };
 

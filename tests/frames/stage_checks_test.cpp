@@ -87,6 +87,7 @@ TEST(StageLimits, HoldWithoutAPlantedFault) {
 
 TEST(StageLimits, ASecondPlaceNarrates) {
     const auto addCaption = [](Frame& frame) {
+        if (!isAfterCrash(frame)) return;
         frame.figure.marks.emplace_back().label("line", "S2 receives a heartbeat from S1.",
                                                 {120, 8}, 11, drawing::Weight::regular,
                                                 drawing::Ink::text);

@@ -169,7 +169,11 @@ TEST_F(Callout, ALessonsPageHasTheFloor) {
 
 TEST_F(Callout, NotationStaysHiddenFromOneNoteToTheOneThatShowsIt) {
     openScenario();
-    const auto hidden = [&] { return presenter.view(laptop).state.hiddenNotation; };
+    const auto hidden = [&] {
+        std::vector<std::string> names = presenter.view(laptop).state.hiddenNotation;
+        EXPECT_EQ(std::erase(names, figures::commentaryNotation), 1U) << "the callout speaks";
+        return names;
+    };
     EXPECT_THAT(hidden(), ElementsAre("term"));
     next();
     playback.next();

@@ -62,7 +62,8 @@ async function forEachCue(page: Page, topic: string, check: (cue: string) => Pro
     const scenario = await chooser(page).innerText();
     for (let cue = 1; cue <= 12 && (await chooser(page).innerText()) === scenario; ++cue) {
         await check(`cue ${cue}`);
-        if (await next(page).isDisabled()) break;
+        const progress = await page.getByLabel('Progress').getAttribute('aria-valuetext');
+        if (/^(\d+) of \1\b/.test(progress ?? '') || (await next(page).isDisabled())) break;
         await next(page).click();
     }
 }

@@ -8,6 +8,7 @@
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 #include "figures/kit/claims.h"
+#include "figures/kit/server_graph.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::balance {
@@ -229,6 +230,7 @@ Phrase countsText(const Scene& scene, const core::Server& counts, double width) 
     add("dropped.SERVER", counts.dropped, "dropped");
     // At full speed, this count would change too often to be read.
     if (!scene.isFullSpeed()) add("queue.SERVER", counts.waiting, "waiting");
+    if (isHiddenNotation(scene.view, "totals")) return line;
     add("picks.SERVER", counts.picks, "assigned");
     add("finished.SERVER", counts.finished, "finished");
     return line;

@@ -43,20 +43,27 @@ double spanLabelWidth(std::string label) {
 
 void addHorizontalAxis(Mark& mark, const Axis& axis, double y, double left, double right) {
     mark.add("x-axis", segment({axis.from, y}, {axis.to, y}), stroked(Ink::muted, 1));
-    // With its unit, a label is two words, so a long axis labels every other tick.
+    // A long axis labels every other tick, and only its last label has the unit.
     constexpr std::size_t maxLabelsWithUnit = 6;
     const std::vector<double> ticks = ticksOf(axis, 42);
-    const bool skips =
+    const bool isLong =
         !axis.unit.empty() && !axis.isLogarithmic && ticks.size() > maxLabelsWithUnit;
+    std::vector<double> labeled;
     for (const double value : ticks) {
         const std::string label = tickLabel(axis, value);
         const double x = axis.at(value);
         const double half = textWidth(label, size::small) / 2;
         mark.add("tick-" + label, segment({x, y}, {x, y + 4}), stroked(Ink::muted, 1));
-        if (skips && std::llround(value / (ticks[1] - ticks[0])) % 2 != 0) continue;
+        if (isLong && std::llround(value / (ticks[1] - ticks[0])) % 2 != 0) continue;
         if (x - half < left || x + half > right) continue;
-        addMuted(mark, "x-" + label, label, {x, y + 13});
+        labeled.push_back(value);
         left = x + half + 6;
+    }
+    for (const double& value : labeled) {
+        const std::string label = tickLabel(axis, value);
+        addMuted(mark, "x-" + label,
+                 isLong && &value != &labeled.back() ? text::decimal(value, 3) : label,
+                 {axis.at(value), y + 13});
     }
 }
 

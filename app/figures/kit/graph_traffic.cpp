@@ -20,6 +20,7 @@ using MessageState = GraphMessage::State;
 
 constexpr double messageRadius = 9;
 constexpr std::size_t maxMessageLabels = 16;  // more would hide the graph
+constexpr std::size_t maxLabeledCrowd = 8;
 constexpr std::size_t maxTrails = 60;
 constexpr double trailLength = 20;
 constexpr std::size_t maxSpacedMessages = 96;
@@ -161,8 +162,9 @@ public:
         countOmitted(travelers);
         for (GraphMessage& message : traffic_.messages) {
             if (traffic_.messages.size() > maxTrails) message.hasTrail = false;
-            // Where most messages are left out, a few labels would only mislead.
-            if (message.lostAt || traffic_.omitted > travelers.size()) continue;
+            // In a crowd that has no room for all its messages, labels end up far from theirs.
+            if (message.lostAt || (traffic_.omitted > 0 && travelers.size() > maxLabeledCrowd))
+                continue;
             // The label goes with the message that travels longest.
             const GraphMessage*& carrier = labelCarriers_[labelKey(message)];
             if (!carrier || (message.due > carrier->due && !message.sharesLabelAtReceiver))

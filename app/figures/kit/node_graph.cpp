@@ -234,7 +234,7 @@ private:
         std::vector<Point> spots;
         for (const Polyline& line : *graph_.borders)
             spots.insert(spots.end(), line.begin(), line.end());
-        std::erase_if(spots, [&](Point spot) { return isOnRoute(spot, nodes); });
+        if (nodes.size() > 2) std::erase_if(spots, [&](Point at) { return isOnRoute(at, nodes); });
         const auto rank = [middle = graph_.area.center()](Point spot) {
             return std::round(std::abs(spot.x - middle.x) - std::abs(spot.y - middle.y));
         };

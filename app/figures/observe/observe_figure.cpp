@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/kit/hiding.h"
 #include "figures/kit/legend.h"
+#include "figures/kit/server_graph.h"
 #include "figures/kit/still_panel.h"
 #include "figures/kit/value_table.h"
 #include "figures/observe/scene.h"
@@ -126,9 +127,12 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     const Step step(moment);
     const shop::RequestNumber request = shownRequest(step.after);
     const std::uint32_t scrolled = view.firstColumn;
-    Panel trace{"trace", {}, [step, request, scrolled](Figure& figure, const Rect& area) {
-                    addWaterfall(figure, step, tracedRequest(step.after, request), area, scrolled);
-                }};
+    const bool showsDetails = !isHiddenNotation(view, "details");
+    Panel trace{
+        "trace", {}, [step, request, scrolled, showsDetails](Figure& figure, const Rect& area) {
+            addWaterfall(figure, step, tracedRequest(step.after, request), area, scrolled,
+                         showsDetails);
+        }};
     hideWithNodes(trace, view, [&world = step.after](const ItemId& item) -> std::string {
         if (item.kind() != "span" && item.kind() != "branch") return {};
         return world.setup->name(world.span(static_cast<shop::SpanNumber>(*item.number())).service);

@@ -43,9 +43,9 @@ std::vector<Row> longestRows(const std::vector<Row>& rows, const shop::AdjustedT
                              std::size_t count);
 
 // The spans of a request below each other, over its time; what its user waited for is marked.
-// `scrolled` is ViewState::firstColumn.
+// `scrolled` is ViewState::firstColumn. With `showsDetails`, bars say what took their time.
 void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area,
-                  std::uint32_t scrolled);
+                  std::uint32_t scrolled, bool showsDetails = true);
 
 // Like shortTime, but also for microseconds and for long times.
 std::string spanTime(Duration time);

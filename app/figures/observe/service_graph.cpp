@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "figures/kit/node_graph.h"
+#include "figures/kit/server_graph.h"
 #include "figures/observe/scene.h"
 #include "observe/shop.h"
 #include "observe/trace.h"
@@ -101,7 +102,8 @@ public:
           step_(step),
           world_(step.after),
           request_(view.needs.blanks ? 0 : request),
-          showsTiming_(showsTiming) {
+          showsTiming_(showsTiming),
+          showsDetails_(!isHiddenNotation(view, "details")) {
         const double radius = std::clamp(
             std::min(area.width / 14, (area.height - 2 * pillSpace - 16) / 4), 27.5, 48.0);
         graph_ = graphOf(world_, area, radius);
@@ -296,7 +298,7 @@ private:
                     "SERVER.errors");
         } else if (requests > 1) {
             addPill(mark, "note", text::count(requests, "request"), at);
-        } else if (showsTiming_ && status.span && !status.span->open) {
+        } else if (showsTiming_ && showsDetails_ && status.span && !status.span->open) {
             addPill(mark, "note", "took " + spanTime(status.span->ended - status.span->began), at,
                     Ink::muted, blameFact);
         }
@@ -307,6 +309,7 @@ private:
     const shop::World& world_;
     shop::RequestNumber request_;
     bool showsTiming_;
+    bool showsDetails_;
     NodeGraph graph_;
     std::array<ServiceStatus, serviceCount> status_;
 };

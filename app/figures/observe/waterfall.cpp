@@ -71,7 +71,7 @@ public:
     }
 
     // The first row stays while the others scroll.
-    void draw(std::uint32_t scrolled) {
+    void draw(std::uint32_t scrolled, bool showsDetails) {
         const double room = area_.height - headHeight - 16;
         // All five services have room, so that no row moves while a request goes on.
         pitch_ =
@@ -79,7 +79,7 @@ public:
         const auto fit = static_cast<std::size_t>(std::max(2.0, room / pitch_ + 0.01));
         const std::size_t shown = std::min(fit, rows_.size());
         if (shown < rows_.size()) scroll(scrolled, shown);
-        isAnnotated_ = shown == rows_.size() && shown <= maxAnnotatedRows;
+        isAnnotated_ = showsDetails && shown == rows_.size() && shown <= maxAnnotatedRows;
         addNow();
         addRow(0);
         for (std::size_t i = 1; i < shown; ++i)
@@ -426,10 +426,10 @@ Axis spanAxis(double microseconds, double from, double to) {
 }
 
 void addWaterfall(Figure& figure, const Step& step, shop::RequestNumber request, const Rect& area,
-                  std::uint32_t scrolled) {
+                  std::uint32_t scrolled, bool showsDetails) {
     const Rect inside{area.x + cardPadding.width, area.y + cardPadding.height,
                       area.width - 2 * cardPadding.width, area.height - 2 * cardPadding.height};
-    if (request != 0) return Waterfall(figure, step, request, inside).draw(scrolled);
+    if (request != 0) return Waterfall(figure, step, request, inside).draw(scrolled, showsDetails);
     const char* hint = step.after.isRecorded()       ? "Step forward to play the first span."
                        : step.after.requests.empty() ? "No requests have been sent yet."
                                                      : "No trace has been sampled yet.";

@@ -286,13 +286,15 @@ bool CueScheduler::addEvents(const SituationPointer& begun) {
     // causes.
     const bool isReplaced = begun && !(begun->lasts() && begun->ink() == drawing::Ink::no &&
                                        main->kind->weight == Weight::milestone);
-    // Of two milestones in one step, each gets its own cue.
-    const auto isMilestone = [](const Event& one) { return one.kind->weight == Weight::milestone; };
+    // Of two milestones or warnings in one step, each gets its own cue.
+    const auto isMajor = [](const Event& one) {
+        return one.kind->weight == Weight::milestone || one.kind->glyph == Glyph::warning;
+    };
     const Event* last = main;
     for (const Event& other : worthy)
-        if (&other > main && isMilestone(other) && other.kind != main->kind) last = &other;
+        if (&other > main && isMajor(other) && other.kind != main->kind) last = &other;
     const auto isEarlierDecision = [&](const Event& other) {
-        return &other < last && other.kind != last->kind && isMilestone(other) &&
+        return &other < last && other.kind != last->kind && isMajor(other) &&
                !(isReplaced && other.kind == begun->event.kind && last == main);
     };
     if (const auto first = std::find_if(worthy.rbegin(), worthy.rend(), isEarlierDecision);

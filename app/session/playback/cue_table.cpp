@@ -83,6 +83,8 @@ std::span<const Cue> CueTable::ahead(Step first) {
 Cue CueTable::here(Time time, bool isStepping) {
     const Step step = timeline_.step();
     const std::span<const Cue> cues = between(step, step);
+    const auto action = std::ranges::find(cues, Cue::Source::action, &Cue::source);
+    if (isStepping && action != cues.end() && action->time == time) return *action;
     for (auto cue = cues.rbegin(); cue != cues.rend(); ++cue)
         if (cue->time == time) return *cue;
     Cue cue = cueOfStep(timeline_, content_);
