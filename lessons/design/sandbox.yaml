@@ -2,7 +2,7 @@ scenarios:
   - name: Find the bottleneck
     id: find-the-bottleneck
     description: Three web servers share one database. Select + on an arrow to insert a part.
-    actions: [burst, crash, restart]
+    actions: [burst, crash]
     settings: [users.arrivals, keys, zipf]
     panels: [system, goodput]
     rules: [A request arrives, A service calls other parts]

@@ -406,7 +406,7 @@ situations:
     after: detector.suspected_by_timeout
     if: "{server}.process = down"
     label: Crash detected
-    say: "{watcher} suspects {server} after {silence} of silence, and it is right: {server} has crashed."
+    say: "After {silence} of silence, {watcher} rightly suspects {server}, which has crashed."
     why: "{watcher} cannot be sure of that, because a slow server would be silent too."
   - id: phi-first
     after: detector.suspected_by_phi

@@ -4,7 +4,7 @@ scenarios:
     id: exponential-backoff
     description: The service is down. The client backs off, waiting twice as long before each new retry.
     chart: attempts
-    actions: [call, down, up]
+    actions: [{verb: call, label: Call}, down, up]
     settings: [backoff, base, attempts]
     panels: [timeline, graph]
     rules: [Client gets the result, Client considers a retry, A call backs off]

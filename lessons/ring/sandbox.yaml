@@ -22,7 +22,7 @@ scenarios:
       add D 94%,auto
       lookup k2
       expect moved = 3
-      note "D took 3 keys, including k2, from C's arc. The other 9 keys did not have to move." at "point/D/0" try "remove server A" "remove A" why "A new point changes the next server clockwise only for the keys on the arc that ends there."
+      note "D took 3 keys, including k2, from C's arc. The other 9 keys did not have to move." at "key/k2" try "remove server A" "remove A" why "A new point changes the next server clockwise only for the keys on the arc that ends there."
   - name: Find a key
     id: find-a-key
     description: Each server has three points on the ring. A lookup walks clockwise until it has found three different servers.

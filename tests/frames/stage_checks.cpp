@@ -77,6 +77,12 @@ bool hasFreePlace(const Frame& frame, drawing::Size size, const drawing::Rect& s
     const drawing::Figure shown = at(frame.figure, frame.time.count());
     const bool keepsRunning = session::cardOf(*frame.cue, frame.run->setup()).keepsRunning;
     const drawing::Rect screen{0, 0, shown.size.width, shown.size.height};
+    const auto isEmpty = [&](const drawing::Rect& rect) {
+        return coveredBy(rect, shown).empty() &&
+               std::ranges::none_of(shown.marks, [&](const drawing::Mark& mark) {
+                   return mark.layer == drawing::Layer::table && overlap(boundsOf(mark), rect);
+               });
+    };
     for (int row = 1; row * pitch < screen.height; ++row) {
         for (int column = 1; column * pitch < screen.width; ++column) {
             const drawing::Rect place{column * pitch, row * pitch, size.width, size.height};
@@ -84,8 +90,7 @@ bool hasFreePlace(const Frame& frame, drawing::Size size, const drawing::Rect& s
             const drawing::Rect needed =
                 keepsRunning ? drawing::Rect{0, place.y, screen.width, place.height} : place;
             if (gapBetween(place, subject) < reach - margin &&
-                contains(screen, grown(place, pitch)) &&
-                coveredBy(grown(needed, margin), shown).empty())
+                contains(screen, grown(place, pitch)) && isEmpty(grown(needed, margin)))
                 return true;
         }
     }

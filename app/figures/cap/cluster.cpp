@@ -348,7 +348,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
         cluster.tiers[0].minBody = cluster.tiers[0].maxBody =
             cardBodyHeight(2, std::max<std::size_t>(2, notes.count()));
     const double width =
-        std::clamp(64 * static_cast<double>(std::max(world.servers.size(), world.clients.size())),
+        std::clamp(60 * static_cast<double>(std::max(world.servers.size(), world.clients.size())),
                    360.0, 500.0);
     cluster.placement = {Dock::center, {width, 232}, {540, 330}};
     const bool showsKeys = storedRows(world) > 1;
