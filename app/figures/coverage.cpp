@@ -14,9 +14,6 @@ constexpr int solidCellCost = 2000;
 constexpr int lineCellCost = 500;
 constexpr int routeCellCost = 100;
 constexpr double routeWidth = 36;
-// The labels of messages travel beside their link.
-constexpr int labelsCellCost = 6;
-constexpr double labelsWidth = 120;
 constexpr double chartHeight = 50;
 constexpr int backgroundCellCost = 1;
 
@@ -34,8 +31,6 @@ Coverage::Coverage(const drawing::Figure& figure, drawing::Time time, bool inclu
             const bool isLink = mark.layer == drawing::Layer::links &&
                                 std::holds_alternative<drawing::Path>(part.shape);
             if (includesRoutes && isLink) addOutline(part, mark.place, routeWidth, routeCellCost);
-            if (includesRoutes && mark.role == drawing::Role::link)
-                addOutline(part, mark.place, labelsWidth, labelsCellCost);
             // A chart grows upward from its axis.
             if (includesRoutes && part.key == "x-axis") {
                 const drawing::Rect axis = moved(boundsOf(part), mark.place);

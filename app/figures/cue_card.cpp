@@ -355,6 +355,11 @@ void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing:
             addTail(box, place, target, card.ink);
         addHighlight(figure, std::string(subject->id.key()));
     }
+    // While the run goes on, a message that passes nearby does without its label.
+    std::erase_if(figure.marks, [&](const Mark& mark) {
+        return card.keepsRunning && mark.layer == Layer::labels && mark.of.kind() == "packet" &&
+               overlap(boundsOf(mark), place);
+    });
     figure.marks.push_back(std::move(box));
     Mark& text = figure.marks.emplace_back(layout.text);
     text.id = cueCardId;

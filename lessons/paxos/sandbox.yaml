@@ -500,6 +500,7 @@ situations:
       - "{value} chosen"
       - Value chosen
     say: A majority has accepted {value}, so it is chosen.
+    at: [chosen/first, A1]
     why: Any two majorities overlap, so a later ballot will find {value} in phase 1 and must keep it.
   - id: late-rival
     after: paxos.prepared

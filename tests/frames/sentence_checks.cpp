@@ -123,8 +123,10 @@ void checkSubject(const Frame& frame, Findings& findings) {
         // A node in a quorum's outline is lit without a halo.
         return mark.role == drawing::Role::node && mark.id.name() == name && !mark.lit;
     };
-    const bool isLit =
-        lit.contains(name) || (event->atServer && lit.contains(setup.name(event->where)));
+    // The callout's highlight replaces its subject's glow.
+    const bool isLit = findMark(frame.figure, "server/" + name + "/highlight") ||
+                       lit.contains(name) ||
+                       (event->atServer && lit.contains(setup.name(event->where)));
     if (!isLit && std::any_of(frame.figure.marks.begin(), frame.figure.marks.end(), isNode))
         findings.push_back({Check::subject,
                             fmt::format("“{}” is shown while {} is lit", frame.sentence(), names)});

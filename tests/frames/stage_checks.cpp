@@ -77,10 +77,13 @@ bool hasFreePlace(const Frame& frame, drawing::Size size, const drawing::Rect& s
     const drawing::Figure shown = at(frame.figure, frame.time.count());
     const bool keepsRunning = session::cardOf(*frame.cue, frame.run->setup()).keepsRunning;
     const drawing::Rect screen{0, 0, shown.size.width, shown.size.height};
+    // The inside of a table or a card is not free.
     const auto isEmpty = [&](const drawing::Rect& rect) {
         return coveredBy(rect, shown).empty() &&
                std::ranges::none_of(shown.marks, [&](const drawing::Mark& mark) {
-                   return mark.layer == drawing::Layer::table && overlap(boundsOf(mark), rect);
+                   return mark.layer != drawing::Layer::links &&
+                          mark.id.kind() != figures::cueCardId &&
+                          contains(boundsOf(mark), rect.center());
                });
     };
     for (int row = 1; row * pitch < screen.height; ++row) {

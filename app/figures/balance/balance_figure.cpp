@@ -178,7 +178,8 @@ void addTo(FigureCatalog& catalog) {
                  .drawsBlanks = true,
                  .measureFrame = measureFrame,
                  .timeStep = timeStep,
-                 .followsClock = true});
+                 .followsClock = true,
+                 .notation = {"totals"}});
 }
 
 }  // namespace lockstep::figures::balance

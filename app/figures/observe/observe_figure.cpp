@@ -209,7 +209,8 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"took.REQUEST", "log.REQUEST", "SERVER.PERCENTILE", "budget",
                                 "page", "ticket"},
                  .drawsBlanks = true,
-                 .followsClock = true});
+                 .followsClock = true,
+                 .notation = {"details"}});
 }
 
 }  // namespace lockstep::figures::observe

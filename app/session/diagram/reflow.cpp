@@ -75,9 +75,12 @@ void Reflow::apply(drawing::Figure& figure, const drawing::Figure& shown,
     if (figure.marks.size() > maxMarks) return;
     const std::vector<figures::MovingStep>& steps = animation.steps;
     std::vector<const drawing::Mark*> shifted = notePlaces(figure, !steps.empty());
-    // Within a step, the topic moves its nodes itself.
+    // Within a step, the topic moves its nodes itself, except for those of a state machine.
+    const auto isOwnMove = [](const drawing::Mark* mark) {
+        return isNodeMark(mark) && mark->id.kind() != "state";
+    };
     const Step newest = steps.empty() ? 0 : steps.back().step;
-    if (std::exchange(step_, newest) == newest) std::erase_if(shifted, isNodeMark);
+    if (std::exchange(step_, newest) == newest) std::erase_if(shifted, isOwnMove);
 
     if (steps.empty()) return slides_.clear();
     constexpr double headStart = 0.05;  // so that no frame stands still
