@@ -585,7 +585,7 @@ situations:
     label:
       - "{server} falls behind"
       - Queue grows
-    say: Server {server}'s queue grows, because requests arrive faster than it finishes them.
+    say: Server {server}'s queue is growing, because requests have lately arrived faster than it has finished them.
     why: A request waits until a worker is free, so a longer queue means higher latency.
   - id: backlog
     after: balance.queued
@@ -858,9 +858,9 @@ answers:
   - after: server.crashed
     wait-ms: 8000
     until: health.{server} != up and panic = off
-    say: Server {server} has crashed, and the load balancer has taken it out of rotation.
+    say: Server {server} has crashed, and the load balancer has taken it out of rotation for now.
     otherwise: Server {server} has crashed, but the load balancer still has it in rotation.
-    why: The load balancer is not told about a crash. It finds out from failed requests or health checks.
+    why: The load balancer finds out from failed requests or health checks. Without health checks, it tries the server again later, so more requests fail.
   - after: server.restarted
     wait-ms: 15000
     until: health.{server} = up

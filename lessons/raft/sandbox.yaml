@@ -498,7 +498,7 @@ events:
   - {event: raft.timeout_ignored, label: Timeout ignored}
   - event: raft.vote_granted
     tell: always
-    say: ["{all} vote for {candidate}, because they have not voted for anyone else in term {term}.", "{voter} votes for {candidate}, because it has not voted for anyone else in term {term}."]
+    say: ["{all} vote for {candidate}, because its log is up to date and they have backed no other candidate this term.", "{voter} votes for {candidate}, because {candidate}'s log is up to date and {voter} has backed no other candidate this term."]
     why: A server has one vote per term. It also checks that the candidate's log is at least as up to date as its own.
     if: "{voter}.voted = {candidate} and {voter}.term = {term}"
     cases:

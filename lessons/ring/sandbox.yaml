@@ -442,6 +442,12 @@ situations:
     say: Key {key} belongs to {server}, because its hash mod N is that server's number.
     why: N is the number of servers, and they are numbered from 0.
 answers:
+  - after: flaw.switched
+    if: flaws != none
+    tone: trouble
+    say: A rule is now broken. Look up a key, or add or remove a server, to see where that matters.
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+    at: shares
   - after: ring.keys_moved
     if: dial.scheme = ring and flaws = none and event.left > 1 and moved = {left}
     say: Server {server} leaves, and only its own {left} keys move, each to the next server clockwise.

@@ -4,6 +4,7 @@
 #include <span>
 
 #include "base/message.h"
+#include "base/text.h"
 #include "drawing/item_id.h"
 #include "lesson/stopwatch.h"
 
@@ -99,6 +100,12 @@ Cue cueOfViolation(const Break& violation, const Timeline& timeline, const Event
         cue.sentence =
             text::message("The invariant “{title}” is violated.", {{"title", invariant.title}});
     }
+    std::vector<std::string> flaws;
+    for (std::size_t i = 0; const FlawSpec& flaw : timeline.topic().info().flaws)
+        if (timeline.world().flaws().has(i++)) flaws.push_back(flaw.title);
+    if (!flaws.empty())
+        cue.reason +=
+            text::message(" Broken on purpose: {flaws}.", {{"flaws", text::join(flaws, "; ")}});
     cue.label = violationLabel;
     cue.ink = drawing::Ink::no;
     if (const Event* event = mainEvent(events)) {

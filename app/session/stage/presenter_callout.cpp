@@ -65,7 +65,8 @@ void Presenter::addWhy(figures::CueCard& card, figures::Controls& controls) {
     const Timeline& timeline = simulation_.run.timeline();
     const RuleView rule = currentRule(simulation_);
     const auto line = std::ranges::find(rule.lines, true, &RuleView::Line::isHighlighted);
-    const bool hasRule = line != rule.lines.end();
+    // The step that reveals a violation has usually followed its own rule.
+    const bool hasRule = line != rule.lines.end() && cue()->source != Cue::Source::violation;
     card.reason = reason();
     if (simulation_.playback.hasCauses()) {
         addLink(card, controls, {"causes", "Replay how we got here"},

@@ -33,10 +33,12 @@ void addServerCounts(QMenu& menu, Session& session) {
 }
 
 void addSettingValues(QMenu& menu, const session::SettingRow& row, Session& session) {
+    const auto presets = session::settingPresets(session.timeline(), row.setting);
+    // A setting that takes free text has no values to offer. Inspect has a field for it.
+    if (std::ranges::any_of(presets, [](const auto& one) { return one.label.empty(); })) return;
     QMenu* values = menu.addMenu(withoutKey(QString::fromStdString(row.text.label)));
     values->menuAction()->setToolTip(QString::fromStdString(row.text.tooltip));
-    for (const session::SettingPreset& preset :
-         session::settingPresets(session.timeline(), row.setting)) {
+    for (const session::SettingPreset& preset : presets) {
         const QString label = QString::fromStdString(preset.label);
         const bool isCurrent = preset.value == row.setting.current(session.timeline());
         if (isCurrent) values->setTitle(settingTitle(row.text.label, label));
