@@ -184,6 +184,13 @@ PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, Size space,
         first = around(first.center(), {width, first.height});
         return tall;
     }
+    // On a small stage, a band would flatten it, so it moves aside for one gutter.
+    if (const double width = first.width - gutter / tall.scale;
+        aspect <= widestTallPanel && panels.size() == 1 && layout.spareHeight < band &&
+        width >= first.height) {
+        first.width = width;
+        return tall;
+    }
     const double top = std::clamp(layout.spareHeight, 0.0, band);
     layout = layOut(band + top);
     const double edge = layout.areas.front().bottom();

@@ -19,8 +19,8 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, drawing::Size 
                          double footer, Narrowing narrowing = Narrowing::never);
 
 // The same, with space for the stage's callout near every part of the first panel. A tall diagram
-// gets a gutter on each side. A wide one gets a band below that panel, and one above it as far as
-// the text keeps its size.
+// gets a gutter on each side, or on one. A wide one gets a band below that panel, and one above it
+// as far as the text keeps its size.
 PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, drawing::Size space,
                             double footer, Narrowing narrowing);
 

@@ -148,7 +148,7 @@ void WindowCommands::bindRows() {
 }
 
 void WindowCommands::addToSettingsMenu() {
-    const auto addEntries = [this](std::vector<const char*> ids) {
+    const auto addEntries = [this](const std::vector<const char*>& ids) {
         return [this, ids](QMenu& menu) {
             for (const char* id : ids) {
                 if (at(id).whyNot().isEmpty())

@@ -116,7 +116,7 @@ RuleView currentRule(const Simulation& simulation, std::size_t previous) {
     }
     view.reason = reasonOfRule(rules[index], timeline.topic().info());
     if (active.empty()) {
-        view.heading = timeline.step() == 0 ? "No rule has run yet" : "No rule ran in this step";
+        view.heading = timeline.step() == 0 ? "No rule has run yet" : "No rule is highlighted";
     } else if (active.front().isBroken) {
         view.heading = isCurrent ? "This step breaks the rule" : "An earlier step broke this rule";
     } else if (!isCurrent && !active.front().actor.empty()) {

@@ -21,7 +21,9 @@ NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time
             return latest ? cueOfNote(notes, *latest).options : NoteOptions();
         latest = i;
     }
-    return {};
+    // The last note applies only to its own step.
+    const bool isOnLast = latest && notes[*latest].step == timeline.step();
+    return isOnLast ? cueOfNote(notes, *latest).options : NoteOptions();
 }
 
 void fitDiagram(figures::View& view, const Timeline& timeline, const NoteOptions& note,
