@@ -21,7 +21,7 @@ scenarios:
       read C2 x
       run until overall.open = 0
       expect C2.answer = 2 and S3.kv.x = 1
-      note "S3 was stale, but C2 read 2, because S2 was in both quorums." at S2 try "read from S3 alone" "crash S2" "read-quorum 1" "read C2 x" why "With N replicas, read and write quorums overlap whenever R + W > N. Here, 2 + 2 > 3."
+      note "C2 read 2, because S2 was in both quorums." at S2 try "read stale S3" "crash S2" "read-quorum 1" "read C2 x" why "With N replicas, read and write quorums overlap whenever R + W > N. Here, 2 + 2 > 3."
   - name: A read during a write
     id: a-read-during-a-write
     description: One client writes while another reads. The read may return either value, and the history stays linearizable.

@@ -19,7 +19,7 @@ scenarios:
       note "Three web servers share one database. Which part limits the system?" at "part/db" why "A system can go no faster than its slowest part, the bottleneck." auto
       run 39 s
       expect bottleneck = db and queue.web > 100
-      note "Requests wait at the web servers, but the **bottleneck** is the database." at "part/web" try "more database workers" "workers db 4" why "Each web worker waits for the database, so more web servers would not help."
+      note "Requests wait here, but the **bottleneck** is the database." at "part/web" try "more database workers" "workers db 4" why "Each web worker waits for the database, so more web servers would not help."
   - name: A lost cache server
     id: a-lost-cache-server
     description: One of three cache servers is down for 5 s. The database handles 20 requests per second, and a miss gets three attempts of 500 ms each.

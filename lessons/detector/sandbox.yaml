@@ -18,7 +18,7 @@ scenarios:
       run until S3.by-timeout = suspected
       run until S3.by-timeout = trusted
       expect S2.by-timeout = suspected and false.timeout = 1
-      note "S1 suspected both, because a pause looks like a crash." at S1 try "a longer timeout" "timeout 10 s" "pause S3 6 s" why "No timeout can tell the two apart. A longer one raises fewer false alarms, but detects crashes later."
+      note "S1 suspected both, because pauses look like crashes." at S1 try "a longer timeout" "timeout 10 s" "pause S3 6 s" why "No timeout can tell the two apart. A longer one raises fewer false alarms, but detects crashes later."
   - name: Timeout too short
     id: timeout-too-short
     description: The network delay varies so much that a 1.2 s timeout keeps raising false alarms.

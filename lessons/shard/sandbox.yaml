@@ -19,7 +19,7 @@ scenarios:
       get bob
       run until open = 0
       expect answer = 4 and redirects = 0
-      note "The hash picks the shard, so reading bob took one server." at S2 try "add a shard" "add S4" why "Requests for different keys go to different shards, so adding shards adds capacity."
+      note "The hash of bob leads straight to its shard." at S2 try "add a shard" "add S4" why "Requests for different keys go to different shards, so adding shards adds capacity."
   - name: Adding a shard
     id: adding-a-shard
     description: A fourth shard joins and takes over a quarter of the slots, row by row. The client's routing table becomes stale.

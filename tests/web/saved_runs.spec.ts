@@ -110,9 +110,14 @@ test.describe('without motion', () => {
         context,
     }) => {
         const expectScenario = async (tab: Page) => {
-            await tab.getByTitle('Choose a topic or scenario').click();
-            await expect(button(tab, /^A backup server/)).toHaveAttribute('aria-current', 'true');
-            await button(tab, 'Close').click();
+            // The list closes if the resumed run arrives while it is open.
+            await expect(async () => {
+                if (!(await button(tab, 'Close').isVisible()))
+                    await tab.getByTitle('Choose a topic or scenario').click();
+                const current = button(tab, /^A backup server/);
+                await expect(current).toHaveAttribute('aria-current', 'true', { timeout: 3000 });
+                await button(tab, 'Close').click({ timeout: 3000 });
+            }).toPass();
             await tab.getByRole('tab', { name: 'Charts' }).click();
             return tab.locator('.chart figcaption').first().innerText();
         };
