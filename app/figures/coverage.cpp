@@ -28,7 +28,8 @@ Coverage::Coverage(const drawing::Figure& figure, drawing::Time time, bool inclu
         const drawing::Mark still = mark.flight ? at(mark, time) : drawing::Mark();
         for (const drawing::Part& part : mark.flight ? still.parts : mark.parts) {
             addPart(part, placeAt(mark, time), largeArea);
-            const bool isLink = mark.layer == drawing::Layer::links &&
+            // A link that is not in use may be part of the backdrop.
+            const bool isLink = mark.layer <= drawing::Layer::links &&
                                 std::holds_alternative<drawing::Path>(part.shape);
             if (includesRoutes && isLink) addOutline(part, mark.place, routeWidth, routeCellCost);
             // A chart grows upward from its axis.

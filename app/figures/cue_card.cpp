@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <memory>
 
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
@@ -267,6 +268,79 @@ double crossingCost(const Coverage& taken, Point start, Point end) {
     return std::min(cost * share, farCost / 2);
 }
 
+// Finds the cheapest place for a card. A place costs more for what it covers and for its distance.
+class PlaceSearch {
+public:
+    PlaceSearch(Figure figure, const CueCard& card, const Rect& area, drawing::Time time)
+        : area_(area) {
+        if (const Mark* subject = subjectOf(figure, card)) {
+            target_ = targetOf(*subject, time);
+            reach_ = boundsOf(at(*subject, time));
+            addHighlight(figure, std::string(subject->id.key()));
+        } else {
+            // A sentence about the whole run stays clear of all its nodes.
+            for (const Mark& mark : figure.marks)
+                if (mark.role == Role::node) target_ = united(target_, boundsOf(mark));
+            reach_ = target_ = target_.isEmpty() ? around(area.center(), {}) : target_;
+        }
+        taken_ = std::make_unique<Coverage>(figure, time, card.keepsRunning);
+        if (!card.keepsRunning) return;
+        std::erase_if(figure.marks, [](const Mark& mark) { return mark.id.kind() == "add-node"; });
+        drawn_ = std::make_unique<Coverage>(figure, time, false);
+    }
+
+    double lowestCost() const { return lowest_; }
+    const Rect& best() const { return best_; }
+
+    void tryShape(Size box, double shapeCost) {
+        const auto rows = static_cast<int>((area_.height - box.height) / Coverage::cellSize);
+        const auto columns = static_cast<int>((area_.width - box.width) / Coverage::cellSize);
+        const auto isTooFar = [&](double before, double after) {
+            return shapeCost + std::max(before, after) - idealGap >= lowest_;
+        };
+        for (int row = 0; row <= std::max(rows, 0); ++row) {
+            const double y = area_.bottom() - box.height - row * Coverage::cellSize;
+            if (isTooFar(y - target_.bottom(), target_.y - y - box.height)) continue;
+            for (int column = 0; column <= std::max(columns, 0); ++column) {
+                const double x = area_.x + column * Coverage::cellSize;
+                if (!isTooFar(x - target_.right(), target_.x - x - box.width))
+                    tryPlace({x, y, box.width, box.height}, shapeCost);
+            }
+        }
+    }
+
+private:
+    static constexpr double idealGap = 26;
+    static constexpr double farGap = 100;  // a little under 120 px in the window
+
+    // While the run goes on, only the diagram's margins are sure to stay free.
+    bool isExposed(const Rect& rect) const {
+        return drawn_ && drawn_->costOf({0, rect.y, area_.right(), rect.height}) > 0 &&
+               drawn_->costOf({rect.x, 0, rect.width, area_.bottom()}) > 0;
+    }
+
+    void tryPlace(const Rect& rect, double cost) {
+        cost += taken_->costOf(grown(rect, 3)) + (isExposed(rect) ? farCost / 2 : 0);
+        if (cost >= lowest_) return;
+        const auto [start, end] = tailOf(rect, target_);
+        cost += std::abs(distance(start, end) - idealGap) +
+                (gapBetween(rect, reach_) > farGap ? farCost : 0) +
+                distance(rect.center(), target_.center()) / 20;
+        if (cost < lowest_) cost += crossingCost(*taken_, start, end);
+        if (cost >= lowest_) return;
+        lowest_ = cost;
+        best_ = rect;
+    }
+
+    Rect area_;
+    Rect target_;
+    Rect reach_;  // the subject with its labels
+    std::unique_ptr<Coverage> taken_;
+    std::unique_ptr<Coverage> drawn_;  // without the routes, for a card that keeps running
+    Rect best_;
+    double lowest_ = std::numeric_limits<double>::infinity();
+};
+
 }  // namespace
 
 const Mark* subjectOf(const Figure& figure, const CueCard& card) {
@@ -278,64 +352,23 @@ const Mark* subjectOf(const Figure& figure, const CueCard& card) {
 }
 
 Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time) {
-    constexpr double idealGap = 26;
-    constexpr double farGap = 100;  // a little under 120 px in the window
     constexpr double idealWidth = 270;
     const Rect area = grown(Rect{0, 0, figure.size.width, figure.size.height}, -cueMargin);
     const std::vector<CardWord> words = wordsOfCard(figure, card);
     const double size = cueTextSizeIn(figure.size);
-    const Mark* subject = subjectOf(figure, card);
     if (hasCueBelow(figure.size)) {
         const double height = CardLayout(card, words, size, area.width).size().height;
         const double strip = cueStripHeight(figure.size) - 2 * cueMargin;
         return {area.x, area.bottom() - std::max(height, strip), area.width, height};
     }
-    Rect nodes;
-    for (const Mark& mark : figure.marks)
-        if (mark.role == Role::node) nodes = united(nodes, boundsOf(mark));
-    if (nodes.isEmpty()) nodes = around(area.center(), {});
-    // A sentence about the whole run stays clear of all its nodes.
-    const Rect target = subject ? targetOf(*subject, time) : nodes;
-    const Rect reach = subject ? boundsOf(at(*subject, time)) : nodes;
-    Figure highlighted = figure;
-    if (subject) addHighlight(highlighted, std::string(subject->id.key()));
-    const Coverage taken(highlighted, time, card.keepsRunning);
-    // While the run goes on, only the diagram's margins are sure to stay free.
-    std::erase_if(highlighted.marks, [](const Mark& mark) { return mark.id.kind() == "add-node"; });
-    const Coverage drawn(highlighted, time, false);
-    const auto isExposed = [&](const Rect& rect) {
-        return card.keepsRunning && drawn.costOf({0, rect.y, area.right(), rect.height}) > 0 &&
-               drawn.costOf({rect.x, 0, rect.width, area.bottom()}) > 0;
-    };
-    Rect best;
-    double lowest = std::numeric_limits<double>::infinity();
+    PlaceSearch search(figure, card, area, time);
     for (const double width :
          {idealWidth, 210.0, 240.0, 300.0, 340.0, 170.0, 140.0, 400.0, 480.0, 640.0, area.width}) {
-        const Size box = CardLayout(card, words, size, std::min(width, area.width)).size();
-        const auto rows = static_cast<int>((area.height - box.height) / Coverage::cellSize);
-        const auto columns = static_cast<int>((area.width - box.width) / Coverage::cellSize);
-        const double shapeCost =
-            12 * std::abs(std::log(width / idealWidth)) * (width < 200 ? 4 : 2);
-        for (int row = 0; row <= std::max(rows, 0); ++row) {
-            for (int column = 0; column <= std::max(columns, 0); ++column) {
-                const Rect rect{area.x + column * Coverage::cellSize,
-                                area.bottom() - box.height - row * Coverage::cellSize, box.width,
-                                box.height};
-                double cost =
-                    shapeCost + taken.costOf(grown(rect, 3)) + (isExposed(rect) ? farCost / 2 : 0);
-                if (cost >= lowest) continue;
-                const auto [start, end] = tailOf(rect, target);
-                const double gap = distance(start, end);
-                cost += std::abs(gap - idealGap) +
-                        (gapBetween(rect, reach) > farGap ? farCost : 0) +
-                        distance(rect.center(), target.center()) / 20;
-                if (cost >= lowest || (cost += crossingCost(taken, start, end)) >= lowest) continue;
-                lowest = cost;
-                best = rect;
-            }
-        }
+        const double cost = 12 * std::abs(std::log(width / idealWidth)) * (width < 200 ? 4 : 2);
+        if (cost < search.lowestCost())
+            search.tryShape(CardLayout(card, words, size, std::min(width, area.width)).size(), cost);
     }
-    return best;
+    return search.best();
 }
 
 void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing::Time time) {
