@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the callout says, and what its links do.
 #include <algorithm>
+#include <span>
 
 #include "base/message.h"
 #include "session/run/simulation.h"
@@ -35,6 +36,31 @@ std::optional<std::size_t> flawOfLine(const lesson::Sandbox::Rule& rule, const s
         }
     }
     return std::nullopt;
+}
+
+// Without the indentation, conjunction and comma that tie a line to its neighbors.
+std::string standaloneText(std::string_view text) {
+    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+    for (const std::string_view word : {"and ", "or ", "then ", "else: ", "else ", "otherwise "})
+        if (text.starts_with(word)) text.remove_prefix(word.size());
+    if (text.ends_with(',')) text.remove_suffix(1);
+    return std::string(text);
+}
+
+// The first of these lines as a complete statement. A line that opens a block is followed by what
+// the block does, or replaced by it if the two do not fit.
+std::string statementOf(std::span<const RuleView::Line> lines) {
+    // The callout does not wrap code, and has room for the longest line that a rule may have.
+    constexpr std::size_t maxLength = 38;
+    std::string first = standaloneText(lines.front().text);
+    if (!first.ends_with(':')) return first;
+    const auto isCode = [](const RuleView::Line& line) {
+        return !standaloneText(line.text).starts_with('(');
+    };
+    const auto next = std::find_if(lines.begin() + 1, lines.end(), isCode);
+    if (next == lines.end()) return first;
+    const std::string body = standaloneText(next->text);
+    return first.size() + 1 + body.size() <= maxLength ? first + ' ' + body : body;
 }
 
 }  // namespace
@@ -75,7 +101,7 @@ void Presenter::addWhy(figures::CueCard& card, figures::Controls& controls) {
     std::string lesson = timeline.topic().info().id;
     if (hasRule) {
         const lesson::Sandbox::Rule& spec = simulation_.sandbox.content().rules[rule.index];
-        card.rule = line->text.substr(line->text.find_first_not_of(' '));
+        card.rule = statementOf({line, rule.lines.end()});
         if (!spec.lesson.name.empty()) lesson = spec.lesson.name;
         if (const auto flaw = flawOfLine(spec, line->text, timeline)) {
             addLink(card, controls, {"flaw", "Break this rule"},
