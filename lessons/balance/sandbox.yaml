@@ -615,6 +615,13 @@ situations:
     label: Requests fail
     say: A request fails at crashed server {server}, because the load balancer still considers it healthy.
     why: The load balancer learns of a crash only from health checks, or by counting failed requests.
+  - id: still-crashed
+    after: balance.failed
+    if: state.{server} = crashed and health.{server} = failed and fails.{server} > 1 and dial.max-fails = 1 and dial.panic = none
+    tone: trouble
+    label: Requests fail
+    say: The load balancer tries server {server} again, but request {request} fails because the server is still down.
+    why: A server is marked down only for a while. After that, a real request has to test it.
   - id: backup
     after: balance.picked
     if: overall.open < 100 and backup.{server} = yes
@@ -802,7 +809,7 @@ situations:
     why: A request skips any server that is unavailable or has reached its load bound.
 answers:
   - after: dial.turned
-    if: (event.dial = policy or event.dial = arrivals or event.dial = service or event.dial = workers or event.dial = choices) and count(queue.* >= 5) > 0
+    if: (event.dial = policy or event.dial = arrivals or event.dial = service or event.dial = workers or event.dial = choices or event.dial = decay or event.dial = vnodes or event.dial = bound or event.dial = table-size or event.dial = loop or event.dial = clients or event.dial = think or event.dial = service-distribution) and count(queue.* >= 5) > 0
     wait-ms: 15000
     until: count(queue.* >= 3) = 0
     watch: queue.*
@@ -814,22 +821,50 @@ answers:
     why: A queue drains only while requests leave it faster than the load balancer sends new ones.
     at: "{item}"
   - after: dial.turned
-    if: event.dial = policy or event.dial = arrivals or event.dial = service or event.dial = workers or event.dial = choices
+    if: event.dial = service and dial.service = none
+    say: With no service time, each new request stays open until you finish it.
+    why: This lets you choose the order in which requests end.
+    at: balancer
+  - after: dial.turned
+    if: event.dial = slow-start
+    say: This setting matters only when a server joins or returns. Try crashing and restarting one.
+    why: Slow start sends that server little traffic at first, so that it can warm up.
+    at: balancer
+  - after: dial.turned
+    if: (event.dial = health-check or event.dial = fall or event.dial = rise or event.dial = max-fails or event.dial = fail-timeout or event.dial = next-server or event.dial = next-tries or event.dial = outlier or event.dial = ejection-time or event.dial = ejection-most or event.dial = always-one or event.dial = sweep or event.dial = panic) and count(state.* != well) = 0 and dial.errors = 0 % and dial.timeout = none
+    say: This setting matters only when a request or a health check fails. Try crashing a server.
+    why: It decides how the load balancer detects a failing server, or what it does about one.
+    at: balancer
+  - after: dial.turned
+    if: dial.arrivals = none and dial.loop = open
+    say: No requests arrive automatically, so send some yourself to see what happens.
+    why: For steady traffic, set a request rate.
+    at: balancer
+  - after: dial.turned
+    if: (event.dial = policy or event.dial = arrivals or event.dial = service or event.dial = workers or event.dial = choices or event.dial = decay or event.dial = vnodes or event.dial = bound or event.dial = table-size or event.dial = loop or event.dial = clients or event.dial = think or event.dial = service-distribution) and dial.service != none
     wait-ms: 15000
     until: count(queue.* >= 5) > 0
     watch: queue.*
     tone: trouble
     say: "A backlog is building: since your change, server {name}'s queue {changed} from {before} to {after}."
-    otherwise: "The servers keep up after your change: no queue has reached five requests."
+    otherwise: "No backlog has formed since your change: no queue has reached five requests."
     why: A queue grows whenever the load balancer sends a server requests faster than it finishes them.
     at: "{item}"
   - after: dial.turned
-    if: (dial.arrivals != none or dial.loop = closed)
+    if: dial.service != none or dial.timeout != none or count(state.* != well) > 0
     wait-ms: 6000
     watch: overall.failed
     say: ["In 6 s with the new setting, the number of failed requests rose from {before} to {after}.", "No request has failed in 6 s with the new setting."]
     why: A request fails if it reaches a crashed server, gets an error, times out, or is rejected.
     at: balancer
+  - after: [server.slowed, balance.speed]
+    if: state.{server} != well or (health.{server} != up and active.{server} = 0)
+    say: Server {server}'s speed makes no difference until it serves requests again.
+    why: It has crashed, hangs, or is out of rotation.
+  - after: balance.hung
+    tone: trouble
+    say: Server {server} hangs. It accepts requests but never responds, so only a timeout or a health check can reveal the problem.
+    why: A crashed server refuses connections at once. A hung one only looks busy.
   - after: server.slowed
     if: (dial.policy = source-hash or dial.policy = ring-hash or dial.policy = maglev) and event.factor > 1 and health.{server} = up and (dial.arrivals != none or dial.loop = closed)
     wait-ms: 4000
@@ -879,3 +914,15 @@ answers:
     say: ["In 6 s with the new weight, no server got more requests than {name}, whose total rose from {before} to {after}.", "No server has received a request since the weight changed."]
     why: A server's share of the requests depends on its weight relative to the other servers' weights.
     at: "{item}"
+  - after: flaw.switched
+    if: flaws contains own-weight and event.flaw contains weight
+    say: "New flaw: {flaw}. It matters only for smooth weighted round robin with unequal weights."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains stale-counts and event.flaw contains stale
+    say: "New flaw: {flaw}. It matters when the algorithm compares open requests, as least connections does."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains empty-list and event.flaw contains empty
+    say: "New flaw: {flaw}. It matters when a request arrives and no server is in rotation."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

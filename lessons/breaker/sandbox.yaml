@@ -345,11 +345,12 @@ rules:
       - text: "if too few calls so far: stay closed"
         events: [breaker.below_minimum]
         values: "{calls} < {needed}"
-      - text: "if too many failed or were slow:"
+      - text: "if too many fail or are slow:"
         events: [breaker.opened]
         if: "state.{guard} = closed"
         values: ["{failures} of {calls} failed", "{slow} of {calls} slow", "{failures} in a row", "no successful test"]
-      - text: "  open, and start the wait"
+      - text: "  open"
+      - text: "  start the wait"
   - title: While open
     code: breaker/breaker#let-through
     reason: Failing fast frees the caller and gives the dependency time to recover.
@@ -420,7 +421,7 @@ events:
       - {with: slow, label: Opens, title: ["{breaker} opens: {slow} of {calls} {calls|call|calls} {slow|was|were} slow.", "{breaker} opens."], say: "Each of {several} breakers reopens.", at: [gate, reason], if: "state.{guard} = open"}
       - {with: calls, label: Opens, title: ["{breaker} opens: {failures} of {calls} {calls|call|calls} failed.", "{breaker} opens."], say: "Each of {several} breakers reopens.", at: [gate, reason], if: "state.{guard} = open"}
       - {with: failures, label: Opens, say: "Each of {several} breakers reopens.", at: [gate, reason], if: "state.{guard} = open"}
-      - {with: wait, label: Reopens, title: "{breaker} reopens: a probe failed.", say: ["Each of {several} breakers reopens.", "{breaker} reopens, because the dependency failed the test call too."], at: [gate, reason], if: "state.{guard} = open"}
+      - {with: wait, label: Reopens, title: "{breaker} reopens: a probe failed.", say: ["Each of {several} breakers reopens.", "{breaker} was half-open, but a test call failed, so it reopens."], at: [gate, reason], if: "state.{guard} = open"}
     causes:
       - {with: slow, after: [breaker.call_slow, breaker.call_timed_out], count: slow, unless: breaker.outcome_ignored}
       - {after: [breaker.call_failed, breaker.call_timed_out, breaker.turned_away, breaker.bad_request, breaker.half_opened], count: failures, since: [breaker.closed, breaker.reset], unless: breaker.outcome_ignored}
@@ -477,7 +478,7 @@ events:
     why: The caller cannot see inside the dependency, so it can judge the dependency's health only by the results of calls.
     at: [dependency, caller]
     cases:
-      - {with: host, label: "Call {call} fails", why: "The caller is not told about an outage. It can judge the dependency only by the results of calls.", at: "{host}"}
+      - {with: host, label: "Call {call} fails", say: "The half-open breaker lets call {call} through as test call {number}, and it fails, because the outage continues.", why: "The caller is not told about an outage. It can judge the dependency only by the results of calls.", at: "{host}"}
     causes:
       - {with: host, after: breaker.dependency_down, since: breaker.dependency_up}
   - event: breaker.call_refused
@@ -522,24 +523,24 @@ events:
   - {event: breaker.outcome_ignored, at: [gate, reason, caller]}
   - {event: breaker.opening_not_recorded, at: [gate, reason, caller]}
 situations:
+  - id: keeps-reopening
+    after: breaker.opened
+    per: breaker
+    while: state.{guard} != closed
+    times: 3
+    since: [breaker.closed, breaker.reset, breaker.disabled, breaker.forced_open, breaker.dependency_up, dial.turned]
+    label: Keeps reopening
+    say: "{breaker} keeps reopening: after each wait it becomes half-open, but its test calls show no recovery."
+    why: Only successful test calls, or probes, close the breaker. Otherwise it starts another wait.
+    at: [gate, reason]
   - id: still-down
     after: breaker.probe_passed
     if: dependency = down and state = open and flaws = none
     tone: trouble
     label: Reopens
-    say: The dependency is still down, so the test call fails and the breaker reopens.
+    say: The breaker becomes **half-open** and tests the dependency with call {call}. The outage continues, so the call fails and the breaker reopens.
     why: After each wait, the breaker lets a test call, or probe, through to see whether the outage is over.
     at: [dependency, reason]
-  - id: keeps-reopening
-    after: breaker.opened
-    per: breaker
-    times: 3
-    since: [breaker.closed, breaker.reset, breaker.disabled]
-    tone: trouble
-    label: Keeps reopening
-    say: "{breaker} keeps reopening, because the dependency has not shown that it has recovered."
-    why: Only successful test calls, or probes, close the breaker. Otherwise it starts another wait.
-    at: [gate, reason]
   - id: flapping
     after: breaker.opened
     per: breaker
@@ -692,7 +693,49 @@ answers:
     why: No calls reach the dependency until the breaker's wait is over.
     at: [dependency, caller]
   - after: dial.turned
-    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and dial.arrivals != none and state = closed
+    if: (event.dial = wait or event.dial = wait-jitter or event.dial = probes or event.dial = automatic-half-open or event.dial = half-open-wait) and count(state.* != closed) = 0
+    say: This setting matters only after the breaker opens. Try stopping the dependency.
+    why: It decides when or how an open breaker tests for a recovery.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = late-outcomes
+    say: This setting matters only for a call that is still in progress when the breaker changes state.
+    why: Such a call's result may no longer reflect the dependency's health.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = slow-call and dial.trip contains consecutive
+    say: Nothing changes, because a breaker that counts failures in a row ignores slow calls.
+    why: Only a count window or a time window has a slow call threshold.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = bad-requests and dial.bad-requests > 0 % and dial.client-errors = ignored and dial.throttle = none
+    say: Some calls will now get an HTTP 400 error, which the breaker ignores.
+    why: An HTTP 400 error is the caller's mistake, and says nothing about the dependency's health.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = fallback
+    say: This setting matters only when a call fails or is rejected. With a **fallback**, the caller then returns the last successful response.
+    why: A stale response is often more useful than an error.
+    at: caller
+  - after: dial.turned
+    if: event.dial = service and dial.service = none
+    say: With no response time, each new call stays in progress until you finish it or it times out.
+    why: A thread is freed only when its call finishes or times out.
+    at: [dependency, caller]
+  - after: dial.turned
+    if: dial.arrivals = none
+    say: No calls arrive automatically, so make some yourself to see what happens.
+    why: For steady traffic, set the number of calls per second.
+    at: caller
+  - after: dial.turned
+    if: event.dial = threads
+    wait-ms: 5000
+    watch: starved
+    say: ["In 5 s with the new setting, the number of calls that found no free thread rose from {before} to {after}.", "No call has lacked a thread in 5 s with the new setting."]
+    why: A thread is freed only when its call finishes or times out.
+    at: [threads, caller]
+  - after: dial.turned
+    if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and event.dial != capacity and state = closed
     wait-ms: 15000
     until: state = open
     say: With the new setting, the calls have met the trip rule, so the breaker opens.
@@ -700,16 +743,27 @@ answers:
     why: The trip rule decides how many failed or slow calls it takes to open the breaker.
     at: [gate, reason]
   - after: dial.turned
-    if: dial.breaker = on and dial.throttle = none and dial.arrivals != none
+    if: dial.breaker = on and dial.throttle = none and event.dial != capacity
     wait-ms: 15000
     watch: openings
     say: ["In 15 s with the new setting, the number of times that a breaker has opened rose from {before} to {after}.", "No breaker has opened again in 15 s with the new setting."]
     why: A breaker opens when the failures meet its trip rule, and reopens when the dependency fails its test.
     at: [gate, reason]
   - after: dial.turned
-    if: dial.arrivals != none
     wait-ms: 5000
     watch: overall.failed
     say: ["In 5 s with the new setting, the number of failed calls rose from {before} to {after}.", "No call has failed in 5 s with the new setting."]
     why: The count includes calls that were rejected or found no free thread.
     at: caller
+  - after: flaw.switched
+    if: flaws contains forgets-opening and event.flaw contains does
+    say: "New flaw: {flaw}. It matters after the breaker opens."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains open-door and event.flaw contains half-open
+    say: "New flaw: {flaw}. It matters when several calls arrive while half-open."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains closes-by-itself and event.flaw contains closes
+    say: "New flaw: {flaw}. It matters when an outage outlasts the breaker's wait."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -566,3 +566,23 @@ answers:
     say: Messages can now be lost, and this protocol never retransmits them.
     why: These protocols assume reliable links. A real system would add acknowledgments and retries underneath.
     at: [queues, A]
+  - after: flaw.switched
+    if: flaws contains no-relay and event.flaw contains relay
+    say: "New flaw: {flaw}. It matters when a sender crashes partway through a broadcast."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains self-delivery and event.flaw contains immediately
+    say: "New flaw: {flaw}. It matters when two nodes broadcast at once."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-tie-break and event.flaw contains break
+    say: "New flaw: {flaw}. It matters when two nodes broadcast at once."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains reordering and event.flaw contains links
+    say: "New flaw: {flaw}. It matters when a message overtakes an earlier one."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains skip-tentative and event.flaw contains tentative
+    say: "New flaw: {flaw}. It matters when two nodes broadcast at once."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -371,9 +371,7 @@ rules:
     code: byzantine/pbft#prepare
     when: dial.protocol = pbft
     lines:
-      - text: "reject a bad signature, a wrong view,"
-        events: [byzantine.rejected]
-      - text: "  or a number already in use"
+      - text: "reject a bad signature, view or number"
         events: [byzantine.rejected]
       - text: "else: multicast prepare(view, n, req)"
         events: [byzantine.pre_prepared]
@@ -459,7 +457,7 @@ rules:
   - title: A traitor
     code: byzantine/traitor#lie
     lines:
-      - text: "for each receiver, choose to:"
+      - text: "choose what to tell each receiver"
         events: [byzantine.turned, byzantine.planned]
       - text: "  tell the truth,"
       - text: "  say something else,"
@@ -698,3 +696,31 @@ answers:
     say: The network is whole again, but the messages that were lost are not resent.
     why: Each message is sent once, in its round. A new order starts the rounds again.
     at: [R0, C]
+  - after: flaw.switched
+    if: flaws contains three-replicas and event.flaw contains three
+    say: "New flaw: {flaw}. It matters when one of exactly three replicas is a traitor."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains small-quorum and event.flaw contains quorums
+    say: "New flaw: {flaw}. It matters when the primary is a traitor."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains double-count and event.flaw contains Count
+    say: "New flaw: {flaw}. It matters when a traitor repeats its vote."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains skip-commit and event.flaw contains commit
+    say: "New flaw: {flaw}. It matters when the view changes."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains one-reply and event.flaw contains reply
+    say: "New flaw: {flaw}. It matters when a traitor replies first."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains unchecked-view and event.flaw contains view
+    say: "New flaw: {flaw}. It matters when a traitor becomes the primary."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains trust-commander and event.flaw contains commander
+    say: "New flaw: {flaw}. It matters when the commander is a traitor."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

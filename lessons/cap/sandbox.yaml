@@ -475,3 +475,15 @@ answers:
     say: Messages can now be lost, so a replica can miss a write and a request can time out.
     why: To a client, a lost message looks the same as a crashed server.
     at: [S2, S1]
+  - after: flaw.switched
+    if: flaws contains no-write-back and event.flaw contains skip
+    say: "New flaw: {flaw}. It matters when two reads overlap a write."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains small-quorums and event.flaw contains wait
+    say: "New flaw: {flaw}. It matters when a read reaches a stale replica."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains skewed-clocks and event.flaw contains skewed
+    say: "New flaw: {flaw}. It matters when two clients write the same key."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -387,11 +387,10 @@ rules:
         events: [chord.timed_out]
         values: "{other}"
       - text: "if x was the successor:"
-      - text: "  use the next node that it knows:"
+      - text: "  use the next node that it knows"
         events: [chord.failed_over]
         flaws: [one-successor]
-      - text: "    a listed successor, or a finger"
-        events: [chord.failed_over]
+      - text: "    (a listed successor, or a finger)"
       - text: "route any waiting queries again"
 events:
   - {event: chord.lookup_started, label: "Lookup of {key}"}
@@ -554,3 +553,23 @@ answers:
     say: The network is whole again, so messages can reach every running node.
     why: A lookup is correct as long as the successor pointers are.
     at: [ring/summary, ring]
+  - after: flaw.switched
+    if: flaws contains one-successor and event.flaw contains one
+    say: "New flaw: {flaw}. It matters when a node crashes."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-notify and event.flaw contains notify
+    say: "New flaw: {flaw}. It matters when a node joins."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-wraparound and event.flaw contains wraparound
+    say: "New flaw: {flaw}. It matters when a lookup passes 0."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains overshoot and event.flaw contains past
+    say: "New flaw: {flaw}. It matters when you look up a distant key."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains unmoved-keys and event.flaw contains keys
+    say: "New flaw: {flaw}. It matters when a node joins."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

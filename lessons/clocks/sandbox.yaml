@@ -145,7 +145,7 @@ settings:
     label: Clock rate
     tooltip: How fast a process's physical clock runs. At 1, it keeps exact time, and at any other value, it drifts.
     changes:
-      - {say: "One physical clock is set to a new rate. At any rate other than 1, it drifts away from real time.", label: Clock rate changes}
+      - {say: "The new rate makes the physical clock of {value} times as fast as real time.", label: Clock rate changes}
     main: yes
 rules:
   - title: Local event
@@ -333,3 +333,15 @@ answers:
   - after: server.restarted
     say: "{server} is running again, but the messages that it missed are not resent."
     why: Its logical clocks learn about other processes only from the messages that it receives.
+  - after: flaw.switched
+    if: flaws contains no-maximum and event.flaw contains Lamport
+    say: "New flaw: {flaw}. It matters when a message carries a higher timestamp than its receiver's."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-merge and event.flaw contains vectors
+    say: "New flaw: {flaw}. It matters when a message arrives."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains wall-clock-order and event.flaw contains clock
+    say: "New flaw: {flaw}. It matters when a sender's clock is ahead of its receiver's."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -846,3 +846,7 @@ answers:
     otherwise: "The system keeps up after your change: no request has failed, and the queues are short."
     why: Requests pile up when a part gets more than it can handle, and fail when a queue is full or a call times out.
     at: chart/goodput
+  - after: flaw.switched
+    if: flaws contains deletes-on-error
+    say: "New flaw: {flaw}. It matters when the part behind a cache fails."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -522,3 +522,19 @@ answers:
     say: Messages cannot cross the partition, so a client that is cut off from the lock service cannot renew a lease.
     why: A lease expires by itself, so an unreachable holder cannot block the others forever.
     at: [partition/0, Lock]
+  - after: flaw.switched
+    if: flaws contains hasty-timeout and event.flaw contains timeout
+    say: "New flaw: {flaw}. It matters when a heartbeat is slightly late."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-indirect-probes and event.flaw contains probes
+    say: "New flaw: {flaw}. It matters when a link is cut."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-refutation and event.flaw contains never
+    say: "New flaw: {flaw}. It matters when a member pauses briefly."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-fencing and event.flaw contains fencing
+    say: "New flaw: {flaw}. It matters when a client pauses until its lease expires."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

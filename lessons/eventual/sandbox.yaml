@@ -401,3 +401,23 @@ answers:
   - after: server.restarted
     say: "{server} is running again, and has the same state as the other replicas."
     why: It has missed no update, so there is nothing to merge.
+  - after: flaw.switched
+    if: flaws contains sums-counters and event.flaw contains adds
+    say: "New flaw: {flaw}. It matters when a replica receives the same count twice."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains plain-remove and event.flaw contains leaves
+    say: "New flaw: {flaw}. It matters when another replica still has a removed item."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains latest-clock and event.flaw contains come
+    say: "New flaw: {flaw}. It matters when a replica with a slower clock writes later."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains last-arrival and event.flaw contains last
+    say: "New flaw: {flaw}. It matters when two replicas write at once."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains mixes-words and event.flaw contains Words
+    say: "New flaw: {flaw}. It matters when two replicas insert at the same place."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -356,3 +356,19 @@ answers:
     say: Messages between nodes can now be lost, so the program has to retry or tolerate the loss.
     why: The network never retransmits, and does not tell the sender about a loss.
     at: n0
+  - after: flaw.switched
+    if: flaws contains local-ids and event.flaw contains local
+    say: "New flaw: {flaw}. It matters when two nodes generate IDs."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-retry and event.flaw contains Gossip
+    say: "New flaw: {flaw}. It matters when a message is lost."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains send-deltas and event.flaw contains Each
+    say: "New flaw: {flaw}. It matters when a message is lost."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains stale-fallback and event.flaw contains backup
+    say: "New flaw: {flaw}. It matters when a backup cannot reach the primary."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -425,3 +425,11 @@ answers:
     say: The network is whole again, so new calls can reach every running service.
     why: Calls that were lost are not retried.
     at: [users, trace]
+  - after: flaw.switched
+    if: flaws contains passes-on-unchanged and event.flaw contains unchanged
+    say: "New flaw: {flaw}. It matters when a request is traced through several services."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains long-window-only and event.flaw contains only
+    say: "New flaw: {flaw}. It matters after the errors stop."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

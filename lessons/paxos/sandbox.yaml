@@ -457,7 +457,7 @@ situations:
     label:
       - "{value} chosen"
       - Value chosen
-    say: Enough acceptors have responded, and {value} is chosen.
+    say: This time a quorum accepts {value}, so it is chosen.
     why: A ballot needs responses from only a quorum, so it can succeed although other messages are lost.
   - id: message-lost
     after: network.lost
@@ -593,7 +593,7 @@ answers:
     why: The delay gives a rival time to finish, which makes livelock unlikely.
     at: [P1, S1]
   - after: dial.turned
-    if: event.dial = backoff and dial.immediate-retry = off
+    if: (event.dial = backoff or event.dial = immediate-retry) and dial.backoff = off and dial.immediate-retry = off
     say: From now on, a proposer whose ballot fails gives up.
     why: Agreement never depends on retries, but progress does.
     at: [P1, S1]
@@ -602,3 +602,75 @@ answers:
     say: The network now loses messages at random. That can stall a ballot, but cannot change a chosen value.
     why: Each phase waits for a quorum, so a missing response can only delay the decision.
     at: [P1, S1]
+  - after: dial.turned
+    if: (event.dial = backoff or event.dial = immediate-retry) and dial.backoff = off
+    say: From now on, a rejected proposer retries at once. Try proposing two values.
+    why: Two proposers can then keep interrupting each other, which is called livelock.
+    at: [P1, S1]
+  - after: dial.turned
+    if: event.dial = loss and dial.loss = 0 %
+    say: The network stops losing messages at random, but the lost ones are not resent.
+    why: With backoff on, a proposer retries by itself. Otherwise, propose a value to start another ballot.
+    at: [P1, S1]
+  - after: dial.turned
+    if: (event.dial = latency or event.dial = reorder) and flaws = none
+    say: This setting changes when new messages arrive, which can decide a race, but it cannot change a chosen value.
+    why: Agreement never depends on timing, but progress does.
+    at: [P1, S1]
+  - after: dial.turned
+    if: event.dial = duplicate and flaws = none
+    say: Duplicate messages cannot change a chosen value, because each acceptor counts only once toward a quorum.
+    why: Proposers and learners count acceptors, not messages.
+    at: [P1, S1]
+  - after: flaw.switched
+    if: flaws contains ignores-promises and event.flaw contains values
+    say: "New flaw: {flaw}. It matters when you propose a second value."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains forgets-promise and event.flaw contains forget
+    say: "New flaw: {flaw}. It matters when an acceptor promises, restarts, and then receives a lower ballot."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains shared-ballots and event.flaw contains unique
+    say: "New flaw: {flaw}. It matters when two proposers start the same round."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains accepts-below-promise and event.flaw contains their
+    say: "New flaw: {flaw}. It matters when an Accept request arrives after a higher Prepare."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains disjoint-quorums and event.flaw contains Quorums
+    say: "New flaw: {flaw}. It matters when a partition splits the acceptors and both sides propose."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains waits-for-all and event.flaw contains wait
+    say: "New flaw: {flaw}. It matters as soon as any acceptor is down or cut off."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains most-reports-win and event.flaw contains most
+    say: "New flaw: {flaw}. It matters when promises report different values."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains promises-choose and event.flaw contains as
+    say: "New flaw: {flaw}. It matters as soon as a proposer has a quorum of promises."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains accept-keeps-promise and event.flaw contains does
+    say: "New flaw: {flaw}. It matters when an acceptor misses a Prepare, and an older Accept arrives late."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains forgets-accepted-ballot and event.flaw = "Restarts lose the accepted ballot"
+    say: "New flaw: {flaw}. It matters when an acceptor restarts and promises report different values."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains id-first-ballots and event.flaw contains first
+    say: "New flaw: {flaw}. It matters when P1 tries to outbid P2."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains ignores-alpha and event.flaw contains more
+    say: "New flaw: {flaw}. It matters when commands follow a change of members in Multi-Paxos."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains forgets-acceptance and event.flaw contains proposal
+    say: "New flaw: {flaw}. It matters when an acceptor accepts, restarts, and then receives a new ballot."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

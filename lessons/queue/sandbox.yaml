@@ -421,3 +421,11 @@ answers:
     if: dial.style != calls
     say: "{server} is running again, so it can go back to work."
     why: Messages wait in the queue while a consumer is down, unless they were already acknowledged.
+  - after: flaw.switched
+    if: flaws contains acknowledges-first and event.flaw contains before
+    say: "New flaw: {flaw}. It matters when a consumer crashes while it is working."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains short-visibility and event.flaw contains visibility
+    say: "New flaw: {flaw}. It matters when a consumer is slow."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -233,6 +233,8 @@ settings:
   - name: drift
     label: Clock speed
     tooltip: How fast a server's clock runs. A value of 1 is real time.
+    changes:
+      - {say: "The new speed makes the clock of {value} times as fast as real time."}
   - name: drift-bound
     label: Maximum clock drift
     tooltip: The factor by which clock speeds are assumed to differ. Leases are shortened by this factor.
@@ -316,7 +318,7 @@ rules:
         events: [raft.leader_elected]
         values: "{votes} of {servers}"
         flaws: [counts-no-votes]
-      - text: "  become the leader"
+      - text: "  become leader"
       - text: "  send heartbeats"
   - title: Leader replicates its log
     code: raft/replication#heartbeat
@@ -369,12 +371,12 @@ rules:
       - text: "else: update matchIndex"
         events: [raft.replicated, raft.reply_heard]
         values: ["{follower} has {index}", "{follower}"]
-      - text: if a majority stores entry N
-      - text: "    and N is from this term:"
+      - text: "if a majority stores entry N:"
+      - text: "  if N is from this term:"
         events: [raft.commit_withheld]
         values: "term {old} ≠ {term}"
         flaws: [commits-old-term]
-      - text: "  commit up to N"
+      - text: "    commit up to N"
         events: [raft.committed]
         values: N = {index}
   - title: Leader receives a read
@@ -595,6 +597,7 @@ situations:
     why: It collected its votes for term {term} before another election interrupted it.
   - id: no-leader
     after: server.crashed
+    per: server
     while: leaders = none and {server}.role = down and count(*.role = candidate) = 0 and count(*.role = precandidate) = 0
     tone: trouble
     label: "{server} crashes"
@@ -609,7 +612,8 @@ situations:
     why: Followers learn the commit index from the leader's next message.
   - id: steady
     after: raft.heartbeat_sent
-    while: leaders = {server} and same(*.term) and same(*.commit) and same(*.terms) and cuts = none and partition = none and count(*.role = follower) > 0
+    if: same(*.commit) and same(*.terms) and same(*.term) and cuts = none and partition = none and count(*.role = follower) > 0
+    while: leaders = {server} and majority-leader = {server} and count(*.role = candidate) = 0
     times: 2
     label: Stable leader
     say: "{server} keeps its leadership by sending heartbeats."
@@ -658,6 +662,15 @@ answers:
     tone: trouble
     say: "{server} crashes. Too few servers are left to form a majority, so no new election can succeed."
     why: A majority is more than half of the whole cluster, including the servers that are down.
+  - after: server.crashed
+    if: leaders = none and flaws = none and (count(*.role = candidate) > 0 or count(*.role = precandidate) > 0)
+    wait-ms: 1500
+    until: majority-leader != none
+    tone: recovery
+    say: "{server} crashed during the election, but <majority-leader> has won, because the remaining servers are still a majority."
+    otherwise: "{server} crashed during the election, and the cluster still has no leader that can reach a majority."
+    why: A candidate never waits for a particular server. Any majority of the whole cluster can elect it.
+    at: "{server}"
   - after: server.restarted
     if: majority-leader != none and flaws = none and count(*.role = down) = 0 and partition = none and cuts = none and {server}.config contains {server}
     wait-ms: 1000
@@ -677,7 +690,7 @@ answers:
     wait-ms: 1500
     until: majority-leader != none and count(*.role = leader) = 1 and count(*.role = candidate) = 0 and (same(*.term) or count(*.role = down) > 0 or partition != none or cuts != none)
     tone: recovery
-    say: "<majority-leader> is now the only leader, and it can reach a majority."
+    say: "After the repair, <majority-leader> is the only leader, and it can reach a majority."
     otherwise: The cluster has not yet settled on one leader that can reach a majority.
     why: Every message carries its sender's term, so servers that can communicate find out which election is the latest.
   - after: [network.partitioned, network.cut]
@@ -717,16 +730,123 @@ answers:
     otherwise: The membership change has not taken effect yet.
     why: A new configuration is a log entry. A server counts majorities by the latest one in its log, even before it is committed.
   - after: dial.turned
+    if: event.dial = noop
+    say: Nothing changes until the next election, because only a new leader appends a no-op entry.
+    why: A leader can commit entries from earlier terms only by committing an entry from its own term.
+  - after: dial.turned
+    if: event.dial = batch or event.dial = backup
+    say: This setting matters only when a follower is several entries behind. Crash one, send some commands, and restart it.
+    why: Larger batches and longer steps back both let a follower catch up in fewer round trips.
+  - after: dial.turned
+    if: event.dial = prevote and dial.prevote = on
+    say: A server now starts a new term only if a majority would vote for it. Try cutting off a follower.
+    why: An isolated server no longer raises its term, so it cannot depose the leader when it returns.
+  - after: dial.turned
+    if: event.dial = prevote
+    say: A server now starts a new term whenever it times out. Try cutting off a follower.
+    why: An isolated server keeps raising its term, so it deposes the leader when it returns.
+  - after: dial.turned
+    if: event.dial = check-quorum
+    say: This setting matters only when a leader cannot reach a majority. Try cutting off the leader.
+    why: With CheckQuorum, that leader steps down. Otherwise, it leads until it sees a higher term.
+  - after: dial.turned
+    if: event.dial = sticky
+    say: This setting matters only when a server asks for votes while the leader is active. Try starting an election.
+    why: With stickiness, a server that has recently heard from its leader ignores the request.
+  - after: dial.turned
+    if: event.dial = membership or event.dial = catch-up
+    say: This setting matters only while you add or remove a server.
+    why: Each change of membership must keep any two majorities overlapping, and a majority available.
+  - after: dial.turned
+    if: event.dial = reads or event.dial = drift-bound
+    say: This setting decides how the leader confirms that it still leads before it serves a read. Try reading a key.
+    why: ReadIndex asks a majority each time. A lease saves that round trip, but relies on clocks.
+  - after: dial.turned
+    if: (event.dial = duplicate or event.dial = reorder) and flaws = none
+    say: Raft tolerates repeated and reordered messages, so this setting cannot affect a committed write.
+    why: Terms and log indexes tell a server which messages are out of date.
+  - after: [dial.turned, server.slowed]
     if: majority-leader != none and same(*.term)
     wait-ms: 1000
     watch: "*.term"
-    say: ["With the new setting, {name}'s term rose from {before} to {after} in one second. Each new term is another election.", "The new setting has caused no election in one second: <leaders> is still the leader.", "No server has started a new term in the second since the change."]
+    say: ["In the second since the change, {name}'s term rose from {before} to {after}. Each new term is another election.", "The change has caused no election in one second: <leaders> is still the leader.", "No server has started a new term in the second since the change."]
     why: A follower starts an election when no heartbeat reaches it within its election timeout.
     at: "{item}"
   - after: dial.turned
-    if: count(*.term > 1) > 0
     wait-ms: 2000
     until: majority-leader != none and count(*.role = candidate) = 0
     say: "With the new setting, <majority-leader> is the leader, and no election is in progress."
-    otherwise: Two seconds after the change, the cluster has not settled on a leader.
+    otherwise: Two seconds after the change, the cluster has no stable leader that can reach a majority.
     why: A candidate wins when a majority's votes reach it before the next timeout.
+  - after: flaw.switched
+    if: flaws contains counts-no-votes and event.flaw contains Candidates
+    say: "New flaw: {flaw}. It matters as soon as any server starts an election."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains forgets-vote and event.flaw contains forget
+    say: "New flaw: {flaw}. It matters when a server votes, restarts, and is asked again in that term."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains grants-stale-log and event.flaw = "Voters do not compare logs"
+    say: "New flaw: {flaw}. It matters when a server that missed a committed write starts an election."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains commits-old-term and event.flaw contains from
+    say: "New flaw: {flaw}. It matters when a new leader inherits an uncommitted entry."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains skips-consistency-check and event.flaw contains check
+    say: "New flaw: {flaw}. It matters when a follower's log differs from its leader's."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains ignores-newer-term and event.flaw contains higher
+    say: "New flaw: {flaw}. It matters when another server starts an election."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains equal-timeouts and event.flaw contains equal
+    say: "New flaw: {flaw}. It matters when several servers reset their timers at the same instant."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains half-quorum and event.flaw contains half
+    say: "New flaw: {flaw}. It matters when a partition splits the cluster."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains two-changes and event.flaw contains once
+    say: "New flaw: {flaw}. It matters when you change the membership twice in quick succession."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains changes-too-early and event.flaw contains new
+    say: "New flaw: {flaw}. It matters when you change the membership just after an election."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains reads-alone and event.flaw contains reads
+    say: "New flaw: {flaw}. It matters when you read from a replaced leader."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains applies-twice and event.flaw contains again
+    say: "New flaw: {flaw}. It matters when a client retries a command."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains redraws-timeouts and event.flaw contains tick
+    say: "New flaw: {flaw}. It matters when the leader crashes."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains answers-before-disk and event.flaw contains disk
+    say: "New flaw: {flaw}. It matters when a server crashes just after it replies."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains all-must-agree and event.flaw contains must
+    say: "New flaw: {flaw}. It matters as soon as any server is down or cut off."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains longest-log-wins and event.flaw contains only
+    say: "New flaw: {flaw}. It matters when a replaced leader with many uncommitted entries seeks votes."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains cuts-to-message and event.flaw contains request
+    say: "New flaw: {flaw}. It matters when an AppendEntries request arrives late."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains leaves-at-once and event.flaw contains steps
+    say: "New flaw: {flaw}. It matters when you remove the leader."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

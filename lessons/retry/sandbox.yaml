@@ -570,3 +570,15 @@ answers:
     say: ["In the 5 s since the service came back, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since the service came back."]
     why: Calls can keep failing after an outage, if a backlog of attempts keeps the service overloaded.
     at: client
+  - after: flaw.switched
+    if: flaws contains all-errors and event.flaw contains error
+    say: "New flaw: {flaw}. It matters when an error is permanent."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-jitter and event.flaw contains jitter
+    say: "New flaw: {flaw}. It matters when many clients fail at once."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-cap and event.flaw contains cap
+    say: "New flaw: {flaw}. It matters during a long outage."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

@@ -441,13 +441,14 @@ situations:
     at: "{server}"
     say: Key {key} belongs to {server}, because its hash mod N is that server's number.
     why: N is the number of servers, and they are numbered from 0.
+  - id: highest-score
+    after: ring.owner_found
+    if: dial.scheme = rendezvous and flaws = none
+    label: ["{key} → {server}", Owner found]
+    at: "{server}"
+    say: Key {key} belongs to {server}, because that server has the highest score for it.
+    why: Every client calculates the same scores, so all of them find the same owner.
 answers:
-  - after: flaw.switched
-    if: flaws != none
-    tone: trouble
-    say: A rule is now broken. Look up a key, or add or remove a server, to see where that matters.
-    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
-    at: shares
   - after: ring.keys_moved
     if: dial.scheme = ring and flaws = none and event.left > 1 and moved = {left}
     say: Server {server} leaves, and only its own {left} keys move, each to the next server clockwise.
@@ -469,3 +470,23 @@ answers:
     say: Key {key} belongs to {server}, and is stored on <owners.{key}>.
     why: The owner stores the first replica. When a server leaves, the next one in the key's order takes its place.
     at: ["key/{key}", "{server}"]
+  - after: ring.weight_changed
+    if: dial.scheme = mod or dial.scheme = jump
+    say: No keys move, because this scheme ignores weights.
+    why: Choose another scheme to give servers unequal shares.
+    at: shares
+  - after: flaw.switched
+    if: flaws contains no-virtual-nodes and event.flaw contains nodes
+    say: "New flaw: {flaw}. It matters on a ring, where a single point per server makes the shares uneven."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+    at: shares
+  - after: flaw.switched
+    if: flaws contains unsorted and event.flaw contains Points
+    say: "New flaw: {flaw}. It matters on a ring, where lookups use binary search."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+    at: shares
+  - after: flaw.switched
+    if: flaws contains empty-ring and event.flaw contains ring
+    say: "New flaw: {flaw}. It matters when you remove every server and look up a key."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+    at: shares

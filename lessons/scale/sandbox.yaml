@@ -352,3 +352,11 @@ answers:
     say: ["In the 5 s since this change, the number of waiting jobs {changed} from {before} to {after}.", "After 5 s, the number of waiting jobs is unchanged, at <waiting>."]
     why: Jobs wait when they arrive faster than the workers finish them.
     at: [queue, workers]
+  - after: flaw.switched
+    if: flaws contains own-queues and event.flaw contains Each
+    say: "New flaw: {flaw}. It matters when several workers share a heavy load."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains forgets-the-wait and event.flaw contains omits
+    say: "New flaw: {flaw}. It matters when jobs have to wait."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

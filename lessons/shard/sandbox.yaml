@@ -446,3 +446,31 @@ answers:
     say: The network is whole again, so new requests and retries can reach every running server.
     why: Lost messages are not delivered late. Their senders have to time out and retry.
     at: R
+  - after: flaw.switched
+    if: flaws contains no-redirect and event.flaw contains keys
+    say: "New flaw: {flaw}. It matters when a client's routing table is stale."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains half-write and event.flaw contains skip
+    say: "New flaw: {flaw}. It matters when a transaction spans two shards."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains unknown-shard and event.flaw contains Writes
+    say: "New flaw: {flaw}. It matters after you remove a shard."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains unlocked-move and event.flaw contains Rows
+    say: "New flaw: {flaw}. It matters when you write to a moving row."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains decides-alone and event.flaw contains abort
+    say: "New flaw: {flaw}. It matters when the decision is delayed or lost."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains early-answer and event.flaw contains reply
+    say: "New flaw: {flaw}. It matters when a primary crashes just after a write."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains old-primary and event.flaw contains primary
+    say: "New flaw: {flaw}. It matters when a replaced primary is still running."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

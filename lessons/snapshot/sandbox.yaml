@@ -326,3 +326,15 @@ answers:
   - after: server.restarted
     say: "{server} is running again, but the markers and transfers that it missed are not resent."
     why: The algorithm assumes that processes do not crash.
+  - after: flaw.switched
+    if: flaws contains no-channel-state and event.flaw contains record
+    say: "New flaw: {flaw}. It matters when money is in transit during a snapshot."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains reordering and event.flaw contains reorder
+    say: "New flaw: {flaw}. It matters when a transfer and a marker share a channel."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains late-marker and event.flaw contains late
+    say: "New flaw: {flaw}. It matters when a process transfers money just after recording its state."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

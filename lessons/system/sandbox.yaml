@@ -773,3 +773,27 @@ answers:
     say: ["In the 5 s since {server} restarted, the number of failed calls {changed} from {before} to {after}.", "No call has failed in the 5 s since {server} restarted."]
     why: A call fails only when none of its attempts succeeds and there is no fallback.
     at: ["{server}", clients]
+  - after: flaw.switched
+    if: flaws contains all-errors and event.flaw contains error
+    say: "New flaw: {flaw}. It matters when an error is permanent."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains no-jitter and event.flaw contains jitter
+    say: "New flaw: {flaw}. It matters when many clients fail at once."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains forgets-opening and event.flaw contains does
+    say: "New flaw: {flaw}. It matters after the breaker opens."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains open-door and event.flaw contains half-open
+    say: "New flaw: {flaw}. It matters when several calls arrive while half-open."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains acknowledges-first and event.flaw contains before
+    say: "New flaw: {flaw}. It matters when a consumer crashes while it is working."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.
+  - after: flaw.switched
+    if: flaws contains early-answer and event.flaw contains reply
+    say: "New flaw: {flaw}. It matters when a primary crashes just after a write."
+    why: A flaw can go unnoticed until the code that it breaks has to make a decision.

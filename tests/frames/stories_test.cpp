@@ -5,8 +5,10 @@
 #include <set>
 #include <utility>
 
+#include "figures/cue_card.h"
 #include "frames/scenario_checks.h"
 #include "frames/sources.h"
+#include "kernel/network_events.h"
 #include "lesson/link_ids.h"
 #include "lesson/run.h"
 #include "session/playback/cue_table.h"
@@ -187,6 +189,60 @@ TEST(Situations, FollowTheRunToAnotherBranch) {
     EXPECT_NE(situationsOf(cues, *run), original);
 }
 
+std::vector<std::string> sentencesIn(const std::string& script) {
+    const auto run = storyRun(script);
+    session::CueTable cues(*run);
+    std::vector<std::string> sentences;
+    for (const session::Cue& cue : cues.between(0, run->stepCount()))
+        sentences.push_back(cue.plainSentence());
+    return sentences;
+}
+
+// An answer recognizes its flaw by a word of the title, so a new title could silence it.
+TEST_P(Scenarios, EveryFlawHasExactlyOneAnswerOfItsOwn) {
+    const lesson::Sandbox& content = lesson::builtInSandbox(GetParam());
+    const auto run = storyRun(content.scenarios.front().script.text);
+    const TopicInfo& topic = run->topic().info();
+    Events switches;
+    for (std::uint32_t flaw = 0; flaw < topic.flaws.size(); ++flaw) {
+        if (run->world().flaws().has(flaw)) continue;
+        ASSERT_EQ(run->act({Verb::setFlaw, {}, {}, flaw, 1}), "");
+        for (const Event& event : run->events())
+            if (event.kind == &network::flawSwitched) switches.push_back(event);
+    }
+    for (const Event& event : switches) {
+        const auto isOwn = [&](const lesson::Sandbox::Answer& spec) {
+            return spec.begins.name.starts_with("flaws contains") &&
+                   session::Situation{&spec, &topic, event, 1}.meets(spec.begins, run->world());
+        };
+        EXPECT_EQ(std::ranges::count_if(content.answers, isOwn), 1) << toText(event, run->setup());
+    }
+}
+
+TEST(Answers, ConnectAnElectionToACrashDuringIt) {
+    EXPECT_THAT(sentencesIn("topic raft\nseed 23\nrun 160 ms\ncrash S1\nrun 1 s\n"),
+                Contains(HasSubstr("S1 crashed during the election, but S3 has won")));
+}
+
+TEST(Answers, NameTheClockThatDrifts) {
+    EXPECT_THAT(sentencesIn("topic clocks\nservers A B\nevent A\ndrift B 1.5\n"),
+                Contains(HasSubstr("clock of B 1.5 times as fast")));
+}
+
+TEST(Situations, AStableLeaderIsToldOnce) {
+    EXPECT_THAT(sentencesIn("topic raft\nseed 23\nrun 1 s\nrequest S3 x=1\nrun 1 s\ncrash S1\n"
+                            "request S3 x=2\nrun 1 s\nrestart S1\nrun 1 s\n"),
+                Contains(HasSubstr("keeps its leadership")).Times(1));
+}
+
+TEST(Situations, ALongOutageIsToldThroughItsProbes) {
+    const auto sentences =
+        sentencesIn("topic breaker\nwait 2 s\narrivals 4\nrun 100 ms\ndown\nrun 30 s\n");
+    const auto rejects = std::ranges::find(sentences, "The open breaker rejects calls at once.");
+    ASSERT_GT(sentences.end() - rejects, 3);
+    EXPECT_THAT(std::vector(rejects + 1, sentences.end()), ::testing::Each(HasSubstr("half-open")));
+}
+
 std::vector<slides::Slide> milestoneSlides(const std::shared_ptr<Timeline>& run) {
     const lesson::RunPosition end = lesson::positionOf(*run);
     return slides::slidesOf(run, stepsOf(*run, slides::Each::milestone, {}, end), end);
@@ -344,6 +400,20 @@ TEST(Situations, HighlightTheRuleThatBeganThem) {
     for (const auto& line : session::currentRule(simulation).lines)
         if (line.isHighlighted) highlighted.push_back(line.text);
     EXPECT_THAT(highlighted, ::testing::ElementsAre(HasSubstr("page the engineer")));
+}
+
+TEST_F(OpenScenario, WhyShowsAConditionWithWhatItGuards) {
+    open("raft", "first-election");
+    while (fact("leaders") == "none") {
+        const Step step = simulation.run.timeline().step();
+        simulation.playback.jumpTo(simulation.run.cues().ahead(step + 1).front());
+    }
+    simulation.presenter.useFigures(allDiagrams());
+    simulation.presenter.toggleWhy();
+    const auto figure = simulation.presenter.frame(windowScreen.viewport);
+    const drawing::Part* rule = findMark(*figure, figures::cueCardId)->find("rule");
+    ASSERT_TRUE(rule);
+    EXPECT_EQ(std::get<drawing::Text>(rule->shape).words, "if it has a majority: become leader");
 }
 
 TEST_F(OpenScenario, ResetsThePanelsOnlyForAnotherScenarioOrTopic) {
