@@ -203,6 +203,32 @@ test('a chart keeps a faint copy of its curves after an action in the past', asy
     await expect(page.locator('.chart .earlier')).toHaveCount(0);
 });
 
+/** Runs in the page. How far the curves and bands reach beyond the line at the current time. */
+function overshoots() {
+    return [...document.querySelectorAll('.chart > svg')].flatMap((chart) => {
+        const present = chart.querySelector<SVGPathElement>('.present')?.getBBox().x ?? NaN;
+        return [...chart.querySelectorAll<SVGGraphicsElement>('.line, rect')].map((mark) => {
+            const { x, width } = mark.getBBox();
+            return x + width - present;
+        });
+    });
+}
+
+test('a chart shows nothing that happens after the current step', async ({ page }) => {
+    await page.goto('#/sandbox/breaker');
+    await expect(item(page, 'cue')).toBeVisible();
+    await page.keyboard.press('g');
+    await expect(page.locator('.chart > svg').first()).toBeVisible();
+    const timeline = page.getByLabel('Timeline');
+    const steps = Number(await timeline.getAttribute('max'));
+    for (const step of [steps, steps >> 1, 0]) {
+        await timeline.fill(String(step));
+        await expect(position(page)).toContainText(`Step ${step} `);
+        expect(Math.max(...(await page.evaluate(overshoots))), `step ${step}`).toBeCloseTo(0, 1);
+    }
+    await expect(page.locator('.chart .legend').getByText(/open/i)).toHaveCount(0);
+});
+
 test.describe('in motion', () => {
     test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 

@@ -32,7 +32,6 @@ std::vector<msg::ChartLine> linesMessage(const std::vector<figures::ChartLine>& 
 }
 
 msg::Chart chartMessage(figures::Chart chart, const session::ChartHistory& history) {
-    const double end = chart.until;
     const std::vector<figures::ChartLine> earlier = history.earlierLines(chart);
     std::vector<msg::ChartBand> bands;
     for (const figures::ChartBand& band : chart.bands) {
@@ -48,7 +47,6 @@ msg::Chart chartMessage(figures::Chart chart, const session::ChartHistory& histo
             .isLogarithmic = chart.logarithmic,
             .from = chart.from,
             .until = chart.until,
-            .end = end,
             .present = chart.present,
             .least = chart.least,
             .most = chart.most,

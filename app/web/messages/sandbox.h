@@ -94,7 +94,6 @@ struct Chart {
     bool isLogarithmic;
     double from;
     double until;
-    double end;  // of the lines, which the earlier ones can outlast
     double present;
     double least;
     double most;

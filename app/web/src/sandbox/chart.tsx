@@ -44,7 +44,7 @@ function Lines({ chart }: { chart: Chart }) {
     const y = (value: number) =>
         plot.bottom - ((plot.bottom - plot.top) * (value - least)) / (most - least || 1);
     // Over time, a value holds until the next point.
-    const pathOf = (points: [number, number][], end: number) =>
+    const pathOf = (points: [number, number][]) =>
         points
             .map(([at, value], i) =>
                 i === 0
@@ -53,7 +53,7 @@ function Lines({ chart }: { chart: Chart }) {
                       ? `L${x(at)} ${y(value)}`
                       : `H${x(at)}V${y(value)}`,
             )
-            .join('') + (chart.across || points.length === 0 ? '' : `H${end}`);
+            .join('');
     const inSeconds = !chart.across && until >= 5000;
     const bands = new Map(chart.bands.map(({ name, ink }) => [name, ink]));
     return (
@@ -98,7 +98,7 @@ function Lines({ chart }: { chart: Chart }) {
                     <path
                         key={index}
                         class="line earlier"
-                        d={pathOf(points, x(points.at(-1)?.[0] ?? from))}
+                        d={pathOf(points)}
                         style={{ stroke: color(ink) }}
                     />
                 ))}
@@ -109,7 +109,7 @@ function Lines({ chart }: { chart: Chart }) {
                         d={
                             isDots
                                 ? points.map(([at, value]) => `M${x(at)} ${y(value)}h0`).join('')
-                                : pathOf(points, x(chart.end))
+                                : pathOf(points)
                         }
                         stroke-dasharray={isDots ? '' : dashOf(index)}
                         style={{ stroke: color(ink) }}
@@ -145,13 +145,32 @@ function Lines({ chart }: { chart: Chart }) {
     );
 }
 
+/** Leaves out the steps after the current one. The axes stay, so that the curves grow into them. */
+function withoutFuture(chart: Chart): Chart {
+    const { present } = chart;
+    const lines = chart.lines.map((line) => {
+        const points = line.points.filter(([at]) => at < present);
+        // Later steps can have the same time as the current one.
+        if ((line.points[0]?.[0] ?? Infinity) <= present) points.push([present, line.now]);
+        return { ...line, points };
+    });
+    const bands = chart.bands
+        .filter((band) => band.from < present)
+        .map((band) => ({ ...band, until: Math.min(band.until, present) }));
+    return { ...chart, lines, bands };
+}
+
 export function ChartView({ chart }: { chart: Chart }) {
     return (
         <figure class="chart">
             <figcaption>
                 {chart.title} {chart.unit && <span class="muted">({chart.unit})</span>}
             </figcaption>
-            {chart.isBars ? <Bars chart={chart} /> : <Lines chart={chart} />}
+            {chart.isBars ? (
+                <Bars chart={chart} />
+            ) : (
+                <Lines chart={chart.across ? chart : withoutFuture(chart)} />
+            )}
         </figure>
     );
 }
