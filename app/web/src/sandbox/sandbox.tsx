@@ -133,6 +133,8 @@ export function SandboxScreen({ view, isEmbedded }: { view: SandboxView; isEmbed
     const workOf = (id: string) => {
         // Buttons are cached, so their `view` may be that of an earlier step.
         if (store.view.kind !== 'sandbox' || comparison) return;
+        // Binding all commands reads the saved runs from storage, and Next has only one frame.
+        if (id === 'next' && !store.view.setUp) return store.perform.bind(null, id);
         const entry = bindCommands({ ...host, view: store.view }).get(id);
         return entry?.isDisabled ? undefined : entry?.run;
     };
