@@ -231,10 +231,42 @@ test.describe('without animation', () => {
             ]) {
                 await page.setViewportSize(size);
                 const area = page.locator('.slide-area');
+                // A live run has no footer for the toolbar to lie on.
+                const toolbar = await pointOf(page.locator('.present-tools'), 0, 0);
+                const height = link.startsWith(LECTURE) ? size.height : toolbar.y;
                 await expect(area).toHaveJSProperty('offsetWidth', size.width);
-                await expect(area).toHaveJSProperty('offsetHeight', size.height);
+                await expect(area).toHaveJSProperty('offsetHeight', height);
             }
         }
+    });
+
+    test('the toolbar and the votes never cover the diagram', async ({ page }) => {
+        const gap = async () =>
+            (await pointOf(page.locator('.present-dock'), 0, 0)).y -
+            (await pointOf(page.locator('.slide-diagram'), 0, 1)).y;
+        const expectUncovered = async (screen: string) => {
+            for (const [width, height] of [
+                [844, 390],
+                [390, 844],
+                [1024, 768],
+                [1920, 1080],
+                [1366, 768],
+            ] as const) {
+                await page.setViewportSize({ width, height });
+                await expect.poll(gap, `${screen} at ${width}×${height}`).toBeGreaterThan(-0.5);
+            }
+        };
+        await open(page, '#/present/topic/raft');
+        await expectUncovered('a live run');
+        await page.goto('about:blank');
+        await open(page, `${LECTURE}?slide=1`);
+        await expectUncovered('a slide');
+        await useTool(page, 'What if');
+        await expectUncovered('a "what if"');
+        await useTool(page, 'Close the panel');
+        await goToFirstQuestion(page);
+        await useTool(page, 'Votes');
+        await expectUncovered('a poll');
     });
 
     test('the toolbar of a live run stays on one line', async ({ page }) => {

@@ -117,7 +117,7 @@ function useHost(view: PresentView, source: Source): Host {
     }, [host, view.slideVersion, ...view.size]);
     useLayoutEffect(() => {
         // A slide keeps its layout when a bar or panel opens. A live run fills the remaining space.
-        const area = document.querySelector(view.isLive ? '.slide-frame' : '.app');
+        const area = document.querySelector(view.isLive ? '.present-column' : '.app');
         const observer = new ResizeObserver(([entry]) => {
             if (!entry || store.view.kind !== 'present') return;
             const { width, height } = entry.contentRect;
@@ -173,22 +173,23 @@ export function Audience({
                 </div>
             )}
             <div class="present-body">
-                <Slide show={show} onUpdate={host.forwardDiagram} />
+                <div class="present-column">
+                    <Slide show={show} onUpdate={host.forwardDiagram} />
+                    {!setUp && (
+                        <Toolbar
+                            show={show}
+                            run={run}
+                            onExit={() => {
+                                host.presenter?.close();
+                                onExit();
+                            }}
+                        />
+                    )}
+                </div>
                 {panel && <WhatIfPanel sandbox={panel} run={run} />}
             </div>
             {tools.isFrozen && <FrozenSlide />}
-            {setUp ? (
-                <SetUpFooter setUp={setUp} />
-            ) : (
-                <Toolbar
-                    show={show}
-                    run={run}
-                    onExit={() => {
-                        host.presenter?.close();
-                        onExit();
-                    }}
-                />
-            )}
+            {setUp && <SetUpFooter setUp={setUp} />}
             {view.isBlack && (
                 <div
                     class="black-screen"

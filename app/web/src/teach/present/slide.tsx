@@ -8,6 +8,8 @@ import { PredictionCard } from './prediction';
 import type { Area, Picture, Point, PresentView, Show } from './protocol';
 
 const SPOTLIGHT_RADIUS = 115;
+// The strip at the bottom that app/slides/placement.cpp leaves to a slide's footer.
+const FOOTER_HEIGHT = 54;
 
 export const letterOf = (choice: number) => String.fromCharCode('A'.charCodeAt(0) + choice);
 
@@ -101,9 +103,13 @@ export function Slide({ show, onUpdate }: SlideProps) {
         const ratio = width / box.width;
         return [Math.round((event.x - box.x) * ratio), Math.round((event.y - box.y) * ratio)];
     };
+    const shape = {
+        '--slide-ratio': String(width / height),
+        '--footer-share': String(view.isLive ? 0 : FOOTER_HEIGHT / height),
+    };
     return (
-        <div class="slide-frame" {...gestures}>
-            <div class="slide-area" style={{ '--slide-ratio': String(width / height) }}>
+        <div class={`slide-frame ${tools.zoom ? 'zoomed' : ''}`} {...gestures}>
+            <div class="slide-area" style={shape}>
                 <div
                     class="live-slide"
                     style={placed([
