@@ -28,7 +28,6 @@ struct Frame {
     bool followsInput = false;  // the user has done something since the last frame
     std::string_view screen = {};
     bool isScenario = false;
-    std::vector<std::string> panels = {};
     bool isPhone = false;
     double pixelsPerUnit = 1;
 

@@ -140,8 +140,8 @@ void StageWatch::checkTiming(const Frame& frame, Findings& findings) {
     since_ = frame.seconds;
 }
 
-// No crash, partition or setting moves a node, and a scenario's layout never shifts as a whole. A
-// node may change its shape with its role. When a node or a panel comes or goes, others make room.
+// Servers keep their place and size. Only one that comes or goes makes the others move, and one
+// whose new role is shown by its place, such as a promoted replica, may go there.
 void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     constexpr double maxShift = 2;
     constexpr double maxGrowth = 1.2;
@@ -154,16 +154,29 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     }
     const auto before = std::exchange(nodes_, nodes);
     const auto nameOf = [](const auto& node) { return node.first; };
-    const bool isChanged = std::exchange(panels_, frame.panels) != frame.panels ||
-                           !std::ranges::equal(before, nodes, {}, nameOf, nameOf);
-    isSettling_ = isChanged || (isSettling_ && (before != nodes || !frame.cue));
-    const auto isShared = [](const Event& event) { return session::isSharedEvent(*event.kind); };
-    const bool isFault = std::ranges::any_of(frame.run->events(), isShared);
-    const auto hasMoved = [&](const auto& node) {
-        return distance(before.at(node.first).corner(), node.second.corner()) > 2 * maxShift;
+    const auto takesNewRole = [&](const Event& event) {
+        const auto hasMoved = [&](ServerId id) {
+            const std::string key = "server/" + frame.run->setup().name(id);
+            return nodes.contains(key) && before.at(key) != nodes.at(key);
+        };
+        const auto isMovedServer = [&](const NamedField& field) {
+            return field.value.kind == Field::Kind::server &&
+                   hasMoved({static_cast<std::uint16_t>(field.value.value)});
+        };
+        return event.kind->weight == Weight::milestone && !session::isSharedEvent(*event.kind) &&
+               std::ranges::any_of(namedFields(event), isMovedServer);
     };
-    if (isSettling_ || !(isFault || (frame.isScenario && std::ranges::all_of(nodes, hasMoved))))
-        return;
+    const auto hasStayed = [&](const auto& node) { return before.at(node.first) == node.second; };
+    const bool isChanged = !std::ranges::equal(before, nodes, {}, nameOf, nameOf) ||
+                           (std::ranges::any_of(nodes, hasStayed) &&
+                            std::ranges::any_of(frame.run->events(), takesNewRole));
+    // A jump to another part of the run may show other roles.
+    const bool isJump = std::exchange(step_, frame.run->step()) > frame.run->step() &&
+                        std::ranges::any_of(nodes, [&](const auto& node) {
+                            return before.contains(node.first) && hasStayed(node);
+                        });
+    isSettling_ = isChanged || isJump || (isSettling_ && (before != nodes || !frame.cue));
+    if (isSettling_) return;
     for (const auto& [name, now] : nodes) {
         const drawing::Rect& old = before.at(name);
         const double shift = distance(old.corner(), now.corner());
@@ -174,7 +187,7 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
         if (shift <= maxShift && !isResized) continue;
         findings.push_back({Check::layout, isResized
                                                ? "a node changes its size"
-                                               : fmt::format("a node moves by {:.0f}", shift)});
+                                               : fmt::format("{} moves by {:.0f}", name, shift)});
         return;
     }
 }

@@ -26,7 +26,7 @@ private:
     std::optional<std::set<std::string>> legends_;
     std::optional<drawing::Rect> callout_;
     std::map<std::string, drawing::Rect> nodes_;
-    std::vector<std::string> panels_;
+    Step step_ = 0;
     bool isSettling_ = false;
 };
 

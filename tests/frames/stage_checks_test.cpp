@@ -153,6 +153,13 @@ TEST(StageLimits, ACrashMovesOrShrinksANode) {
     EXPECT_THAT(faultsWith(shrink), Contains(Check::layout));
 }
 
+TEST(StageLimits, ANodeMovesWithoutAnyFault) {
+    const auto shift = [](Frame& frame) {
+        if (frame.seconds > 0.5) serverIn(frame, "S5").place.y += 3;
+    };
+    EXPECT_THAT(faultsWith(shift), Contains(Check::layout));
+}
+
 TEST(StageLimits, AButtonOrAnExperimentGetsNoAnswer) {
     const std::string tries = plainEnd + R"( try "slow it" "slow S3 x2")";
     const std::string answers =

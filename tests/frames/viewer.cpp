@@ -138,7 +138,6 @@ void Viewer::rebuild() {
     frame_.isOnStage = presenter.speaks();
     frame_.screen = screen_.name;
     frame_.isScenario = simulation_.sandbox.scenario().has_value();
-    if (frame_.isOnStage) frame_.panels = presenter.shownPanels(screen_.viewport);
     frame_.isPhone = screen_.isPhone;
     frame_.pixelsPerUnit = screen_.viewport.pixels.width / frame_.figure.size.width;
 }

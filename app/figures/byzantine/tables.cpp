@@ -162,10 +162,10 @@ StateValue viewVotesCell(const bft::World& world, const bft::Replica& replica) {
     return cell;
 }
 
-Table viewsTable(const bft::World& world) {
+Table viewsTable(const bft::World& world, const ViewState& view) {
     Table table{"VIEW CHANGES", {{"view"}, {"votes"}, {"certificates"}, {"proposals"}}};
     table.minCellWidth = 32;
-    constexpr double listWidth = 92;
+    const double listWidth = view.needs.spareRoom ? 120 : 92;
     table.columns[0].minWidth = StateValue{"down"}.width();
     table.columns[2].minWidth = table.columns[3].minWidth = listWidth;
     for (const ServerId id : world.nodes()) {
@@ -200,9 +200,9 @@ std::vector<Panel> tablePanels(const Moment& moment, const Extent& extent, const
     if (!world.isPbft())
         return {tablePanel("values", valuesTable(world, extent), view, PanelKind::table)};
     // The view changes take the place of the replies, whose results are also on the client's card.
-    const bool hasViews = extent.view > 0;
+    const bool hasViews = extent.view > 0 || view.needs.spareRoom;
     return {tablePanel("log", logTable(moment, extent), view, PanelKind::table),
-            tablePanel("views", viewsTable(world), view,
+            tablePanel("views", viewsTable(world, view), view,
                        hasViews ? PanelKind::table : PanelKind::extra),
             tablePanel("replies", repliesTable(world, extent), view,
                        hasViews ? PanelKind::extra : PanelKind::table),

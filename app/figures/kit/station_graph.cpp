@@ -327,12 +327,20 @@ private:
     std::vector<std::size_t> bentWires_;  // the indexes of their marks
 };
 
+// Numbers that are still to come must not widen the tokens. A plain number stays on its disc, and a
+// label that starts with one gets two digits, beside which a third fits in its padding.
+std::string withRoomToGrow(const std::string& token) {
+    const std::size_t rest = token.find(' ');
+    return rest == std::string::npos ? std::string() : "00" + token.substr(rest);
+}
+
 }  // namespace
 
 Panel stationPanel(std::string name, StationGraph graph, const Moment& moment,
                    const ViewState& view, Dock dock, double preferredWidth) {
+    if (view.needs.spareRoom) graph.widestToken = withRoomToGrow(graph.widestToken);
     const bool canAdd = graph.canAddServer;
-    const double top = graph.title.note.text.empty() ? 0 : StationLayout::titleHeight;
+    const double top = graph.title.id.empty() ? 0 : StationLayout::titleHeight;
     const Size minimum = StationLayout::sizeNeeded(graph, StationLayout::smallCell);
     const Placement placement{
         dock,
@@ -340,7 +348,7 @@ Panel stationPanel(std::string name, StationGraph graph, const Moment& moment,
         {preferredWidth, StationLayout::sizeNeeded(graph, 36).height + top + 16}};
     const auto draw = [=, shared = std::make_shared<const StationGraph>(std::move(graph))](
                           Figure& figure, const Rect& area) {
-        if (const Note& title = shared->title.note; top > 0) {
+        if (const Note& title = shared->title.note; !title.text.empty()) {
             addMark(figure, shared->title.id, Role::note, Layer::labels, area.corner(),
                     title.text + '.')
                 .label("title", title.text, {0, 9}, size::heading, Weight::bold, Ink::text,

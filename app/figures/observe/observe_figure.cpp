@@ -5,6 +5,7 @@
 #include "figures/kit/still_panel.h"
 #include "figures/kit/value_table.h"
 #include "figures/observe/scene.h"
+#include "kernel/timeline.h"
 
 namespace lockstep::figures::observe {
 namespace {
@@ -71,10 +72,16 @@ std::vector<Panel> recordedPanels(const Step& step, shop::RequestNumber request,
 std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber request, Panel trace,
                                    const ViewState& view) {
     const auto& world = moment.after->as<shop::World>();
-    const bool aboutAlerts = world.alerting != shop::AlertSettings{} || world.score.incidents > 0;
-    const bool aboutBuckets = !aboutAlerts && world.settings.buckets != Symbol::none;
+    const auto hasAlerts = [](const shop::World& one) {
+        return one.alerting != shop::AlertSettings{} || one.score.incidents > 0;
+    };
+    // A live run keeps the subject that it began with, so that no action moves the services.
+    const auto& subject =
+        view.needs.spareRoom && moment.history ? moment.history->start().as<shop::World>() : world;
+    const bool aboutAlerts = hasAlerts(subject);
+    const bool aboutBuckets = !aboutAlerts && subject.settings.buckets != Symbol::none;
     const bool aboutTrace = !aboutAlerts && !aboutBuckets;
-    const bool aboutClocks = aboutTrace && shop::hasClockOffset(world);
+    const bool aboutClocks = aboutTrace && shop::hasClockOffset(subject);
     const auto essentialIf = [](bool is) {
         return is ? PanelKind::essential : PanelKind::optional;
     };
@@ -92,35 +99,40 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     trace.kind = essentialIf(aboutTrace);
     const auto buckets = static_cast<double>(world.services[0].shown.buckets().size());
     const double bars = 50 + minTableRow * buckets;
-    return {{"services",
-             {{Dock::top, {372, 160}, {680, 224}}},
-             drawGraph,
-             view.needs.still ? PanelKind::extra : essentialIf(!aboutClocks)},
-            std::move(trace),
-            {"histogram",
-             {{Dock::right, {240, bars}, {250, bars + 6 * buckets}},
-              {Dock::center, {340, bars}, {600, bars + 14 * buckets}}},
-             drawWith(addHistogram, std::cref(world)),
-             essentialIf(aboutBuckets)},
-            {"alerts",
-             {{Dock::right, {270, 91}}, {Dock::center, {340, 91}, {600, 116}}},
-             drawAlerts,
-             essentialIf(aboutAlerts)},
-            {"budget",
-             {{Dock::right, {240, 46}}, {Dock::bottom, {340, 46}, {600, 64}}},
-             drawWith(addBudget, std::cref(world)),
-             PanelKind::optional},
-            aboutAlerts ? Panel{"score",
-                                {{Dock::bottom, {340, 72}, {600, 84}}},
-                                drawWith(addScore, std::cref(world))}
-                        : Panel{"log",
-                                {{Dock::bottom, {340, 72}}, {Dock::center, {340, 72}}},
-                                drawLog,
-                                essentialIf(aboutClocks)},
-            {"faults",
-             {{Dock::bottom, {340, 18}}},
-             drawWith(addFaults, std::cref(world)),
-             PanelKind::optional}};
+    const Panel score{"score",
+                      {{Dock::bottom, {340, 72}, {600, 84}}},
+                      drawWith(addScore, std::cref(world)),
+                      aboutAlerts ? PanelKind::essential : PanelKind::extra};
+    std::vector<Panel> panels{{"services",
+                               {{Dock::top, {372, 160}, {680, 224}}},
+                               drawGraph,
+                               view.needs.still ? PanelKind::extra : essentialIf(!aboutClocks)},
+                              std::move(trace),
+                              {"histogram",
+                               {{Dock::right, {240, bars}, {250, bars + 6 * buckets}},
+                                {Dock::center, {340, bars}, {600, bars + 14 * buckets}}},
+                               drawWith(addHistogram, std::cref(world)),
+                               essentialIf(aboutBuckets)},
+                              {"alerts",
+                               {{Dock::right, {270, 91}}, {Dock::center, {340, 91}, {600, 116}}},
+                               drawAlerts,
+                               essentialIf(aboutAlerts)},
+                              {"budget",
+                               {{Dock::right, {240, 46}}, {Dock::bottom, {340, 46}, {600, 64}}},
+                               drawWith(addBudget, std::cref(world)),
+                               PanelKind::optional},
+                              aboutAlerts
+                                  ? score
+                                  : Panel{"log",
+                                          {{Dock::bottom, {340, 72}}, {Dock::center, {340, 72}}},
+                                          drawLog,
+                                          essentialIf(aboutClocks)},
+                              {"faults",
+                               {{Dock::bottom, {340, 18}}},
+                               drawWith(addFaults, std::cref(world)),
+                               PanelKind::optional}};
+    if (!aboutAlerts && hasAlerts(world)) panels.push_back(score);
+    return panels;
 }
 
 Diagram diagram(const Moment& moment, const ViewState& view) {

@@ -258,14 +258,6 @@ Hops requestHops(const Events& events, const core::World& world) {
 
 namespace {
 
-// Heavy traffic soon needs wider tokens, so it gets them from the start.
-std::int64_t highestCall(const core::World& world, const ViewState& view) {
-    constexpr std::int64_t seconds = 10;
-    const std::int64_t perSecond = world.clients.settings.arrivals.value_or(0) / 1'000'000;
-    return std::max<std::int64_t>(world.clients.made,
-                                  view.needs.spareRoom ? perSecond * seconds : 0);
-}
-
 // Explains the crosses while there are any.
 std::string serversTitle(const StationGraph::Column& servers, const ViewState& view) {
     std::string title = text::noun(servers.stations.size(), "Server");
@@ -284,9 +276,10 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
     const auto& settled = settledMoment(moment, view).after->as<core::World>();
     StationGraph graph{
         .hopsOf = [&world](const Events& events) { return requestHops(events, world); },
-        .widestToken = std::to_string(highestCall(world, view))};
+        .widestToken = std::to_string(world.clients.made)};
     graph.canAddServer = !world.hasShards();
     if (world.night.began) graph.title = {{core::timeOfNight(world)}, "clock"};
+    if (view.needs.spareRoom) graph.title.id = "clock";
     std::vector<Station> stages{clientStation(settled)};
     if (hasRetry(world)) stages.push_back(retryStation(world, settled));
     if (world.settings.guarded)
