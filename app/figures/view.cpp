@@ -27,8 +27,13 @@ PanelLayout layOutFor(const Panels& panels, const View& view, double footer) {
     constexpr double widestPhone = 430;
     const bool isOnPhone = view.minScale > slideMinScale && view.size.width <= widestPhone;
     const Narrowing narrowing = isOnPhone ? Narrowing::allowed : Narrowing::never;
-    return view.hasCueSpace ? layOutAroundCue(panels, view.size, footer, narrowing)
-                            : layOutPanels(panels, view.size, footer, narrowing);
+    const drawing::Size space{view.size.width, view.size.height - view.header};
+    PanelLayout layout = view.hasCueSpace ? layOutAroundCue(panels, space, footer, narrowing)
+                                          : layOutPanels(panels, space, footer, narrowing);
+    for (drawing::Rect& area : layout.areas)
+        area.y += view.header / layout.scale;
+    layout.annex.y += view.header / layout.scale;
+    return layout;
 }
 
 // Adds each optional panel, in turn, that keeps the figure at `minScale` or at its present scale.

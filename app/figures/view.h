@@ -44,6 +44,7 @@ struct View {
     bool collectsClaims = false;  // see drawing/claim.h
     bool isSlide = false;         // an audience cannot open tooltips
     bool hasCueSpace = false;     // keeps space free for the stage's callout
+    double header = 0;            // the height that stays free above the panels
     // Panels get at least these sizes, so that one that grows later moves nothing. May be null.
     std::shared_ptr<const PanelSizes> panelSizes = {};
 };

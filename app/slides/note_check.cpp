@@ -156,7 +156,8 @@ private:
         figures::Controls controls;  // some items exist only where they can be touched
         view.state.controls = &controls;
         view.state.instant.time = run_.time();
-        session::fitDiagram(view, run_, session::cueOfNote(notes_, notes_.size() - 1).options);
+        session::fitDiagram(view, *topic_, run_,
+                            session::cueOfNote(notes_, notes_.size() - 1).options);
         const drawing::Figure figure = buildFigure(*topic_, run_.moment(), view);
         if (figures::findItem(figure, subject)) return;
         std::vector<std::string> items;

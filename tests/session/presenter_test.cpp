@@ -204,6 +204,41 @@ TEST_F(Callout, SaysThatAScenarioStartsOverAndCanShowTheFirstWayBesideIt) {
     EXPECT_LT(findMark(figure, "server/S1")->place.x, figure.size.width / 2);
 }
 
+TEST_F(Callout, AWideDiagramHasItsOtherLaneAboveItAndThatLaneMovesToo) {
+    openScript(R"(topic balance
+servers a b c
+arrivals 6
+run 9 s
+go 0
+branch "Least connections"
+policy least-connections
+run 1 s
+note "First." at b beside main
+run 1 s
+note "Second." at b beside main
+)");
+    for (int i = 0; i < 5 && sentence() != "First."; ++i)
+        next();
+    const auto laneMarks = [this] {
+        std::vector<drawing::Mark> marks = frame().marks;
+        std::erase_if(marks, [](const drawing::Mark& mark) { return mark.id.kind() != "lane"; });
+        return marks;
+    };
+    const auto hasTravelingToken = [&] {
+        return std::ranges::any_of(
+            laneMarks(), [](const drawing::Mark& mark) { return mark.find("trail") != nullptr; });
+    };
+    const drawing::Figure figure = frame();
+    const drawing::Mark* other = findMark(figure, drawing::ItemId("lane", "server/c").key());
+    ASSERT_TRUE(other);
+    EXPECT_LT(boundsOf(*other).bottom(), boundsOf(*findMark(figure, "server/a")).y);
+    EXPECT_FALSE(hasTravelingToken());
+    playback.next();
+    bool hasMoved = false;
+    pass(1, [&] { hasMoved = hasMoved || hasTravelingToken(); });
+    EXPECT_TRUE(hasMoved);
+}
+
 using Bar = Staged;
 
 TEST_F(Bar, NextNamesTheOfferedActionAndThenTheNextScenario) {

@@ -143,6 +143,8 @@ void SceneBuilder::addButton(DiagramScene& scene, bool mayMove) {
     if (const drawing::Mark* place = findMark(scene.figure, figures::addButtonPlace)) {
         const drawing::Rect strip = boundsOf(*place);
         button_ = {strip.x, strip.y, figures::Widgets::buttonWidth(label) + 14, height};
+    } else if (view_.header > 0) {
+        return;  // what looks free belongs to the other lane
     } else if (mayMove && (button_.isEmpty() || !figures::isSpotFree(scene.figure, button_))) {
         drawing::Rect nodes;
         for (const drawing::Mark& mark : scene.figure.marks)

@@ -26,17 +26,14 @@ NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time
     return isOnLast ? cueOfNote(notes, *latest).options : NoteOptions();
 }
 
-void fitDiagram(figures::View& view, const Timeline& timeline, const NoteOptions& note,
-                bool hasCallout) {
+void fitDiagram(figures::View& view, const figures::TopicFigures& topic, const Timeline& timeline,
+                const NoteOptions& note, bool hasCallout) {
     view.state.hiddenNotation = note.hidden;
     if (hasCallout) view.state.hiddenNotation.emplace_back(figures::commentaryNotation);
     view.hasCueSpace = hasCallout && !SecondLane::branchOf(note, timeline);
     if (!SecondLane::branchOf(note, timeline)) return;
     if (hasCallout) view.size.height -= figures::cueStripHeight(view.size);
-    view.size = SecondLane::sizeOfEach(view.size);
-    // Both lanes must have the same layout.
-    view.state.reserved = {};
-    view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
+    SecondLane::makeRoom(view, topic, timeline);
 }
 
 figures::CueCard cardOf(const Cue& cue, const Setup& setup) {
@@ -56,9 +53,9 @@ drawing::Figure frameOfCue(const figures::TopicFigures& topic, const Timeline& t
     const drawing::Size size = view.size;
     const Time time = std::max(timeline.time(), view.state.instant.time.value_or(Time()));
     view.caption = false;
-    fitDiagram(view, timeline, cue.options, hasCallout);
+    fitDiagram(view, topic, timeline, cue.options, hasCallout);
     drawing::Figure figure = buildFigure(topic, timeline.moment(), view);
-    lane.addTo(figure, topic, timeline, time, cue.options, view.panels, size.width);
+    lane.addTo(figure, topic, timeline, cue.options, view);
     figure.size = size;
     figure.time = time.count();
     if (cue.sentence.empty()) return figure;

@@ -19,8 +19,8 @@ bool mustStaySilent(const lesson::View& page);
 NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time time);
 
 // Narrows the view of a whole frame to the diagram's part, and hides the note's notation.
-void fitDiagram(figures::View& view, const Timeline& timeline, const NoteOptions& note,
-                bool hasCallout = true);
+void fitDiagram(figures::View& view, const figures::TopicFigures& topic, const Timeline& timeline,
+                const NoteOptions& note, bool hasCallout = true);
 
 // The callout for a cue, without its links.
 figures::CueCard cardOf(const Cue& cue, const Setup& setup);

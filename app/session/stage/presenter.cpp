@@ -137,6 +137,19 @@ const figures::ReservedSpace& Presenter::spaceOfPage() const {
     return pageSpace_;
 }
 
+// What the run needs as it was opened, so that nothing moves while it plays.
+void Presenter::reserveSpaceOfRun(figures::View& view) const {
+    if (!panelSizes_) {
+        const Timeline& timeline = simulation_.run.timeline();
+        runSpace_ = figures::spaceNeeded(*topic(), timeline);
+        panelSizes_ = std::make_shared<const figures::PanelSizes>(figures::largestPanelSizes(
+            *topic(), timeline,
+            {.panels = view.panels, .state = {.reserved = runSpace_, .needs = view.state.needs}}));
+    }
+    view.state.reserved.include(runSpace_);
+    view.panelSizes = panelSizes_;
+}
+
 figures::View Presenter::automaticView(const Viewport& viewport) const {
     const Playback& playback = simulation_.playback;
     const Timeline& timeline = simulation_.run.timeline();
@@ -182,12 +195,8 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     if (const auto& causes = playback.explanation(); causes && speaks())
         view.state.spotlight = {causes->servers, causes->messages};
     if (!speaks()) return view;
-    if (!panelSizes_ && context() == sandbox) {
-        panelSizes_ = std::make_shared<const figures::PanelSizes>(figures::largestPanelSizes(
-            *topic(), timeline, {.panels = view.panels, .state = {.needs = view.state.needs}}));
-    }
-    if (context() == sandbox) view.panelSizes = panelSizes_;
-    fitDiagram(view, timeline, shownNote());
+    if (context() == sandbox) reserveSpaceOfRun(view);
+    fitDiagram(view, *topic(), timeline, shownNote());
     return view;
 }
 
@@ -230,7 +239,7 @@ figures::View Presenter::view(const Viewport& viewport) const {
 }
 
 std::shared_ptr<const drawing::Figure> Presenter::frame(const Viewport& viewport) {
-    frameSize_ = frameSizeOf(viewport);
+    viewport_ = viewport;
     if (context() == setUp && hasChosenPanels())
         return simulation_.diagram.build(withPanels(*topic(), shownPanels(viewport)),
                                          view(viewport));
@@ -243,19 +252,19 @@ drawing::Figure Presenter::passiveFrame(const Viewport& viewport) {
         context() == setUp ? *simulation_.setUp.draft() : simulation_.run.timeline();
     scene.figure = buildFigure(*topic(), shown.moment(), view(viewport));
     // The other display keeps its callout where it is.
-    const auto size = std::exchange(frameSize_, frameSizeOf(viewport));
+    const Viewport own = std::exchange(viewport_, viewport);
     const auto placed = placed_;
     const bool hadLinks = std::exchange(hasLinks, false);
     finishScene(scene);
-    std::tie(frameSize_, placed_, hasLinks) = std::tie(size, placed, hadLinks);
+    std::tie(viewport_, placed_, hasLinks) = std::tie(own, placed, hadLinks);
     return std::move(scene.figure);
 }
 
 void Presenter::finishScene(DiagramScene& scene) {
-    if (!speaks() || frameSize_.width <= 0) return;
-    lane_->addTo(scene.figure, *topic(), simulation_.run.timeline(), simulation_.run.shownTime(),
-                 shownNote(), simulation_.sandbox.panels(), frameSize_.width);
-    scene.figure.size = frameSize_;
+    if (!speaks() || viewport_.pixels.width <= 0) return;
+    if (const NoteOptions note = shownNote(); !note.lane.empty())
+        lane_->addTo(scene.figure, *topic(), simulation_.run.timeline(), note, view(viewport_));
+    scene.figure.size = frameSizeOf(viewport_);
     addCard(scene.figure, hasLinks ? &scene.controls : nullptr);
 }
 

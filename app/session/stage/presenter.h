@@ -93,6 +93,7 @@ private:
     Context context() const;
     void noticeRun();
     const figures::ReservedSpace& spaceOfPage() const;
+    void reserveSpaceOfRun(figures::View& view) const;
     figures::View automaticView(const Viewport& viewport) const;
     std::string panelWithEmphasis(figures::View view) const;
     NoteOptions shownNote() const;
@@ -104,7 +105,7 @@ private:
     const figures::FigureCatalog* figures_ = nullptr;
     PanelChoice choices_[contextCount];
     std::string preferredPanel_;
-    drawing::Size frameSize_;
+    Viewport viewport_;  // of the frame that was built last
     std::unique_ptr<SecondLane> lane_;
     bool isOnSlide_ = false;
     std::optional<Cue> slideCue_;
@@ -123,7 +124,8 @@ private:
 
     mutable LessonFlow::PlayedPage measuredPage_;
     mutable figures::ReservedSpace pageSpace_;
-    mutable std::shared_ptr<const figures::PanelSizes> panelSizes_;  // of the run, as it was opened
+    mutable figures::ReservedSpace runSpace_;
+    mutable std::shared_ptr<const figures::PanelSizes> panelSizes_;
     // The item, step and width for which panelWithEmphasis() found `emphasizedPanel_`.
     mutable std::tuple<std::string, Step, double> emphasis_;
     mutable std::string emphasizedPanel_;
