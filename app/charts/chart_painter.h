@@ -15,9 +15,6 @@
 
 namespace lockstep::charts {
 
-// The part of a chart after the current time is paler.
-inline constexpr float futureVeilOpacity = 0.62F;
-
 // `scale` is the text size, where 1 is the default. The caller draws the title,
 // unit, legend and current time. Axes have as many numbers as `room` allows.
 std::unique_ptr<QChart> makeChart(const figures::Chart& chart, const theme::Theme& theme,

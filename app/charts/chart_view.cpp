@@ -133,9 +133,8 @@ public:
 protected:
     void drawForeground(QPainter* painter, const QRectF&) override {
         if (!showsTime_) return;
-        QColor veil = ground_;
-        veil.setAlphaF(futureVeilOpacity);
-        if (hasFuture_) painter->fillRect(future(), veil);
+        // The curves would give away how a scenario ends.
+        if (hasFuture_) painter->fillRect(future(), ground_);
         painter->setPen(pen_);
         painter->drawLine(future().topLeft(), future().bottomLeft());
     }

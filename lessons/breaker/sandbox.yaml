@@ -746,7 +746,7 @@ answers:
     if: dial.breaker = on and dial.throttle = none and event.dial != capacity
     wait-ms: 15000
     watch: openings
-    say: ["In 15 s with the new setting, the number of times that a breaker has opened rose from {before} to {after}.", "No breaker has opened again in 15 s with the new setting."]
+    say: ["After 15 s with the new setting, the total number of trips is {after}, up from {before}.", "No breaker has opened again in 15 s with the new setting."]
     why: A breaker opens when the failures meet its trip rule, and reopens when the dependency fails its test.
     at: [gate, reason]
   - after: dial.turned
