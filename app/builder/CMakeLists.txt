@@ -8,6 +8,7 @@ add_library(lockstep_builder STATIC
     build_stages.cpp
     controller.cpp
     drag.cpp
+    headline.cpp
     hiding.cpp
     labels.cpp
     page_marks.cpp

@@ -10,8 +10,7 @@
 #include "base/text.h"
 #include "builder/frame_text.h"
 #include "builder/positions.h"
-#include "figures/caption.h"
-#include "session/playback/milestone_text.h"
+#include "session/playback/cue_words.h"
 
 namespace lockstep::builder {
 
@@ -33,8 +32,8 @@ BranchTimeline::BranchTimeline(BuilderController& controller) : controller_(cont
 std::string BranchTimeline::narration(const lesson::RunPosition& at) const {
     Timeline& run = *controller_.document().run;
     lesson::moveTo(run, at);
-    if (std::string all = session::sentenceForSeveral(run.moment()); !all.empty()) return all;
-    return figures::captionOf(run.moment(), run.setup(), "The starting state.").what;
+    if (run.step() == 0) return "The starting state.";
+    return session::cueOfMoment(run.moment()).plainSentence();
 }
 
 std::string BranchTimeline::describeFrame(std::size_t frame) const {

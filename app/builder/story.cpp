@@ -6,12 +6,16 @@
 #include <set>
 
 #include "base/text.h"
+#include "builder/headline.h"
 #include "builder/renaming.h"
 #include "builder/replay.h"
 #include "kernel/causes.h"
 #include "kernel/step_trace.h"
+#include "kernel/step_words.h"
 #include "session/playback/cue_table.h"
+#include "session/playback/cue_words.h"
 #include "session/playback/milestone_text.h"
+#include "session/run/run_queries.h"
 
 namespace lockstep::builder {
 namespace {
@@ -133,14 +137,6 @@ std::vector<Step> attemptSteps(const Timeline& run, Step attempt) {
     return steps;
 }
 
-std::string headlineAt(const Timeline& run, Step step) {
-    session::Narration narration = session::narrateStep(run, step, Citations::omit);
-    if (narration.violated) return narration.what;
-    if (narration.events) narration.event = session::milestoneEvent(*narration.events);
-    const Moment moment{.after = &run.world(), .events = &run.eventsAt(step)};
-    return withEventLabel(milestoneText(narration, run).headline, moment);
-}
-
 // One request among many says little. What matters is the situation that it is part of, or else
 // the last milestone that no earlier frame has shown. Empty if there is neither.
 std::string meaningOfRoutineStep(const Document& document, const Frame& frame) {
@@ -246,7 +242,8 @@ std::string defaultCaption(const Document& document, const Frame& frame,
     if (!isChosen && !isManualStep(run, run.step())) return {};
     if (std::string meaning = meaningOfRoutineStep(document, frame); !meaning.empty())
         return situationOr(std::move(meaning));
-    return situationOr(withEventLabel(session::narrate(run, Citations::omit).what, run.moment()));
+    const Moment moment = run.moment();
+    return situationOr(withEventLabel(session::cueOfMoment(moment).plainSentence(), moment));
 }
 
 }  // namespace lockstep::builder

@@ -57,8 +57,9 @@ int printCues(const std::string& file, const script::Script& script) {
     Output output;
     for (int number = 0; const BranchInfo& branch : branches) {
         timeline->switchTo(number, branch.tip);
-        std::vector<session::Cue> cues =
-            session::compileCues(*timeline, content, notes, branch.fork, branch.tip);
+        session::CueTable table(*timeline, content, notes);
+        const std::span<const session::Cue> all = table.between(branch.fork, branch.tip);
+        std::vector cues(all.begin(), all.end());
         std::erase_if(cues, [&](const session::Cue& cue) {
             return cue.branch != number || (number > 0 && cue.step == branch.fork &&
                                             cue.source != session::Cue::Source::note);

@@ -23,6 +23,7 @@ add_library(lockstep_session STATIC
     lesson/page_footer.cpp lesson/page_list.cpp
     lesson/page_screens.cpp
     lesson/page_timing.cpp
+    lesson/resting_instant.cpp
     library/drafts.cpp
     library/forfeit.cpp library/lesson_identity.cpp
     library/progress_archive.cpp
@@ -33,9 +34,7 @@ add_library(lockstep_session STATIC
     playback/failure_causes.cpp
     playback/milestone_text.cpp
     playback/motion.cpp
-    playback/narration.cpp
     playback/playback.cpp playback/playback_cursor.cpp
-    playback/resting_instant.cpp
     playback/situation.cpp playback/situation_finder.cpp
     playback/speed_setting.cpp
     playback/timeline_layout.cpp playback/timeline_model.cpp
@@ -49,6 +48,7 @@ add_library(lockstep_session STATIC
     run/mend.cpp
     run/run.cpp
     run/run_editor.cpp
+    run/run_queries.cpp
     run/starting_state.cpp
     run/timed_replay.cpp
     sandbox/chart_history.cpp sandbox/compact_settings.cpp

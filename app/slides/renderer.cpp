@@ -10,7 +10,7 @@
 #include "drawing/slide_page.h"
 #include "drawing/transform.h"
 #include "figures/sheet.h"
-#include "session/playback/resting_instant.h"
+#include "session/lesson/resting_instant.h"
 #include "session/stage/cue_frame.h"
 #include "session/stage/lesson_view.h"
 

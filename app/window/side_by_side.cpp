@@ -7,7 +7,7 @@
 #include <QShortcut>
 
 #include "figures/picture.h"
-#include "session/playback/narration.h"
+#include "session/playback/cue.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/icons.h"
@@ -94,9 +94,9 @@ QWidget* SideBySide::makeCaption(Side& side) {
     return caption;
 }
 
-void SideBySide::setCaption(std::size_t side, const session::Narration& narration) {
-    sides_[side].what->setText(QString::fromStdString(narration.what));
-    sides_[side].why->setText(QString::fromStdString(narration.why));
+void SideBySide::setCaption(std::size_t side, const session::Cue& cue) {
+    sides_[side].what->setText(QString::fromStdString(cue.plainSentence()));
+    sides_[side].why->setText(QString::fromStdString(session::withoutEmphasis(cue.reason)));
 }
 
 void SideBySide::buildFooter() {

@@ -54,7 +54,7 @@ protected:
     virtual void playbackEnded() {}
 
     void setPlaying(bool playing);
-    void setCaption(std::size_t side, const session::Narration& narration);
+    void setCaption(std::size_t side, const session::Cue& cue);
     void setDifference(const QString& text);
     // Adds a line of text above a side's diagram.
     QLabel* addHeader(std::size_t side, const QString& text, const char* role,

@@ -74,6 +74,11 @@ bool isQuoted(std::string_view part) {
 }
 
 bool matchesOne(const std::string& pattern, std::string_view name) {
+    // A fact is looked up by trying every name, and most differ at once.
+    if (!pattern.empty() && !name.empty() && pattern.front() != name.front() &&
+        pattern.front() != '*' && !isQuoted(pattern) && !isQuoted(name)) {
+        return false;
+    }
     if (hasStar(pattern)) return matchesPart(pattern, name);
     if (!isQuoted(pattern) && !isQuoted(name)) return pattern == name;
     return withoutQuotes(pattern) == withoutQuotes(name);

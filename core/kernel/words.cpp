@@ -181,8 +181,12 @@ private:
 // Whether a text, written as it is, would be read as something else.
 bool needsQuotes(std::string_view text, std::string_view also) {
     if (text.empty() || text.front() == '#' || text == "|") return true;
-    if (text.find_first_of("\"\\\n\r") != std::string_view::npos) return true;
     if (text.find_first_of(also) != std::string_view::npos) return true;
+    const auto isPlain = [](char c) {
+        return c > ' ' && c <= '~' && c != '"' && c != '\\';
+    };
+    if (std::all_of(text.begin(), text.end(), isPlain)) return false;
+    if (text.find_first_of("\"\\\n\r") != std::string_view::npos) return true;
     while (!text.empty()) {
         const auto [code, length] = firstCharacter(text);
         if (isSpace(code) || isTypographicQuote(code) ||

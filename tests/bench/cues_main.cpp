@@ -36,7 +36,7 @@ std::vector<Row> measureCues(const Timeline& run, const Workload& workload) {
     std::size_t cues = 0;
     const auto millisecondsFor = [&](Step steps) {
         return 1000 / bestRate(3, [&] {
-                   cues = session::compileCues(run, content, {}, 0, steps).size();
+                   cues = session::CueTable(run, content, {}).between(0, steps).size();
                    return 1;
                });
     };

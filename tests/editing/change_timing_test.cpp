@@ -9,6 +9,7 @@
 
 #include "driver.h"
 #include "script/recording.h"
+#include "session/run/run_queries.h"
 #include "session/sandbox/setting_scale.h"
 
 namespace lockstep::testing {

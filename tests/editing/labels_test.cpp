@@ -10,7 +10,7 @@
 #include "figures/chart.h"
 #include "kernel/label.h"
 #include "session/diagram/message_labels.h"
-#include "session/playback/narration.h"
+#include "session/playback/cue_words.h"
 #include "session/run/fact_table.h"
 #include "session/sandbox/sandbox_actions.h"
 
@@ -44,7 +44,9 @@ public:
         const Step last = std::min(steps.stepCount(), maxSteps);
         for (Step step = 0; step <= last; ++step) {
             steps.seek(step);
-            read("narration", session::narrate(steps).what + ' ' + session::narrate(steps).why);
+            const session::Cue cue =
+                session::cueOfStep(steps, lesson::builtInSandbox(steps.topic().info().id));
+            read("cue", cue.sentence + ' ' + cue.reason);
             for (const Event& event : steps.events())
                 read(event.kind->id, toText(event, steps.setup()));
             for (const auto& message : session::labelMessages(steps.world()))
@@ -205,7 +207,7 @@ TEST(Labels, BallotsShowTheProposerButFactsAndFieldsKeepItsId) {
     EXPECT_THAT(
         user.textOf("registers/A1") + user.textOf("registers/A2") + user.textOf("registers/A3"),
         HasSubstr("5.Alice"));
-    EXPECT_THAT(session::narrate(user.timeline()).what, HasSubstr("5.Alice"));
+    EXPECT_THAT(session::cueOfMoment(user.timeline().moment()).sentence, HasSubstr("5.Alice"));
     EXPECT_EQ(user.fact("P1.ballot"), "5.P1");
     EXPECT_THAT(fieldsOf(user.timeline().events().back(), user.timeline().setup()),
                 ::testing::Contains(::testing::Pair("ballot", "5.P1")));

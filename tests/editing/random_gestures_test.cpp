@@ -9,6 +9,7 @@
 #include "kernel/random.h"
 #include "script/expression.h"
 #include "script/recording.h"
+#include "session/run/run_queries.h"
 #include "session/run/timed_replay.h"
 
 namespace lockstep::testing {

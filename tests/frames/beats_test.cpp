@@ -43,8 +43,10 @@ std::vector<std::string> causesOfLastStep(const std::string& script) {
     playback.replayCauses();
     std::vector<std::string> causes;
     if (!playback.explanation()) return causes;
-    for (const Step step : playback.explanation()->steps)
-        causes.push_back(session::narrateStep(*run, step, Citations::omit).what);
+    for (const Step step : playback.explanation()->steps) {
+        run->seek(step);
+        causes.push_back(session::cueOfMoment(run->moment()).plainSentence());
+    }
     causes.pop_back();
     return causes;
 }

@@ -5,6 +5,7 @@
 #include "frames/viewer.h"
 #include "lesson/link_ids.h"
 #include "lesson/run.h"
+#include "session/playback/cue_words.h"
 #include "session/playback/failure_causes.h"
 
 namespace lockstep::frames {
@@ -37,8 +38,10 @@ Sentences causesOfLatestFailure(const std::string& script) {
     const auto run = designRun(script);
     Sentences sentences;
     session::CueTable cues(*run);
-    for (const Step step : session::causesOfFailure(*run, {}, cues).chain.steps)
-        sentences.push_back(session::narrateStep(*run, step, Citations::omit).what);
+    for (const Step step : session::causesOfFailure(*run, {}, cues).chain.steps) {
+        run->seek(step);
+        sentences.push_back(session::cueOfMoment(run->moment()).plainSentence());
+    }
     return sentences;
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "builder/headline.h"
 #include "frames/sources.h"
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
@@ -360,6 +361,18 @@ TEST(ReportedWords, ADeletedEntryNamesItsOwnIndex) {
     EXPECT_THAT(screensOf(script, 120), somewhere("|was #1|"));
 }
 
+TEST(ReportedWords, AnAdoptedValueNamesTheOverlapOfTheQuorums) {
+    std::vector<Fault> errors;
+    const auto run = lesson::playScript(
+        {"topic paxos\ncrash A3\npropose P1 x\nrun 200 ms\nrestart A3\ncrash A1\npropose P2 y\n"
+         "run until P2.value = x",
+         {}},
+        topics(), errors);
+    ASSERT_TRUE(run);
+    EXPECT_EQ(builder::headlineAt(*run, run->step()),
+              "Quorums overlap at A2: P2 must propose x, not y.");
+}
+
 TEST(ReportedWords, TheOverlapNamesEveryAcceptorThatIsMarkedInBoth) {
     std::vector<Fault> errors;
     const auto run = lesson::playScript(
@@ -368,8 +381,7 @@ TEST(ReportedWords, TheOverlapNamesEveryAcceptorThatIsMarkedInBoth) {
          {}},
         topics(), errors);
     ASSERT_TRUE(run);
-    EXPECT_THAT(session::milestoneText(session::narrate(*run, Citations::omit), *run).headline,
-                HasSubstr("A1, A3 and A4"));
+    EXPECT_THAT(builder::headlineAt(*run, run->step()), HasSubstr("A1, A3 and A4"));
 }
 
 TEST(ReportedWords, TheSystemWarnsThatItIgnoresLatency) {

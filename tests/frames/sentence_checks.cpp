@@ -9,8 +9,10 @@
 #include "kernel/causes.h"
 #include "kernel/setting_facts.h"
 #include "kernel/step_trace.h"
+#include "kernel/step_words.h"
 #include "lesson/sandbox.h"
 #include "script/text.h"
+#include "session/playback/cue_words.h"
 #include "session/playback/failure_causes.h"
 #include "session/playback/milestone_text.h"
 #include "session/playback/situation.h"
@@ -190,8 +192,10 @@ bool explainsFailedRequest(const session::Cue& cue, const Timeline& run) {
     if (!session::isAboutFailures(cue, run)) return false;
     session::CueTable cues(run);
     const std::vector<Step> steps = session::causesOfFailure(run, {}, cues).chain.steps;
-    return steps.size() > 1 ||
-           !session::narrateStep(run, steps.back(), Citations::omit).why.empty();
+    if (steps.size() > 1) return true;
+    const Events& events = run.eventsAt(steps.back());
+    return !session::cueOfEvent(*mainEvent(events), events, run.world(), cues.content())
+                .reason.empty();
 }
 
 void checkCauses(const Frame& frame, Findings& findings) {

@@ -5,10 +5,12 @@
 #include <set>
 #include <utility>
 
+#include "builder/headline.h"
 #include "figures/cue_card.h"
 #include "frames/scenario_checks.h"
 #include "frames/sources.h"
 #include "kernel/network_events.h"
+#include "kernel/step_words.h"
 #include "lesson/link_ids.h"
 #include "lesson/run.h"
 #include "session/playback/cue_table.h"
@@ -114,7 +116,7 @@ TEST(Situations, APanickingBalancerDoesNotAvoidAnUnhealthyServer) {
 TEST(Situations, AMinorityOfTheKeysIsNotCalledMost) {
     const std::string script = "topic ring\nservers a b\nscheme mod\nkeys 5\nremove a\n";
     EXPECT_THAT(situationsIn(script), IsEmpty());
-    EXPECT_THAT(session::narrate(*storyRun(script)).why, Not(HasSubstr("most")));
+    EXPECT_THAT(session::cueOfMoment(storyRun(script)->moment()).reason, Not(HasSubstr("most")));
 }
 
 // The headline of every step that has a situation.
@@ -290,15 +292,17 @@ TEST(Headlines, WritePercentagesWithoutTrailingZeros) {
     EXPECT_THAT(fieldsOf(hashed, run->setup()),
                 Contains(std::pair<std::string, std::string>("percent", "50.00")));
     EXPECT_EQ(toText(hashed, run->setup()), "k2 is 50% of the way around the ring.");
-    EXPECT_EQ(session::milestoneText(hashed, run->setup(), lesson::builtInSandbox("ring")).headline,
+    EXPECT_EQ(session::milestoneHeadline(hashed, session::labeledFields(hashed, run->setup()),
+                                         run->setup(), lesson::builtInSandbox("ring")),
               "k2 is 50% of the way around the ring.");
 }
 
 TEST(Headlines, ADiagramsCaptionTellsEveryHostThatStops) {
     const std::string hosts = "topic breaker\nservers a b c\n";
-    EXPECT_EQ(session::sentenceForSeveral(storyRun(hosts + "down")->moment()),
+    EXPECT_EQ(session::cueOfMoment(storyRun(hosts + "down")->moment()).sentence,
               "The dependency goes down on hosts a, b and c.");
-    EXPECT_EQ(session::sentenceForSeveral(storyRun(hosts + "down b")->moment()), "");
+    EXPECT_EQ(session::cueOfMoment(storyRun(hosts + "down b")->moment()).sentence,
+              "Host b goes down.");
 }
 
 TEST(CompleteSystem, AServerCanJoinDuringAnOverload) {
@@ -387,7 +391,7 @@ TEST(Situations, HighlightTheRuleThatBeganThem) {
         content.scenarios[lesson::findScenario("observe", "failing-payments").index];
     const auto run = storyRun(scenario.script.text);
     const Step paged = run->find("observe.paged", 1);
-    ASSERT_EQ(session::mainEvent(run->eventsAt(paged))->kind->id, std::string("observe.ticketed"));
+    ASSERT_EQ(mainEvent(run->eventsAt(paged))->kind->id, std::string("observe.ticketed"));
     const auto situation = session::CueTable(*run).situationBeginningAt(paged);
     ASSERT_TRUE(situation);
     run->seek(paged);
@@ -468,7 +472,7 @@ TEST_F(OpenScenario, ACommandGoesToTheLeaderThatWasUsedLeastRecently) {
 
 std::string projectedHeadline(const std::string& script) {
     const auto run = storyRun(script);
-    return session::milestoneText(session::narrate(*run), *run).headline;
+    return builder::headlineAt(*run, run->step());
 }
 
 TEST(Headlines, AgreeWithTheirNumbers) {
@@ -492,7 +496,7 @@ TEST(Headlines, TellAllThatOneActionChanges) {
           {"open", "Each of 3 breakers is forced open."},
           {"open\nreset", "Each of 3 breakers is reset."},
           {"down b", "Host b goes down."}}) {
-        EXPECT_EQ(session::narrate(*storyRun(hosts + action)).what, sentence);
+        EXPECT_EQ(session::cueOfMoment(storyRun(hosts + action)->moment()).sentence, sentence);
         EXPECT_EQ(projectedHeadline(hosts + action), sentence);
     }
 }

@@ -6,13 +6,13 @@ lockstep_test(test_session
   flaws_test.cpp
   lesson_flow_test.cpp
   mending_test.cpp
-  narration_test.cpp
   page_screens_test.cpp
   playback_test.cpp
   progress_archive_test.cpp
   run_test.cpp
   sandbox_test.cpp
   shelf_test.cpp
+  step_cue_test.cpp
   target_picker_test.cpp
   task_text_test.cpp
   timed_replay_test.cpp

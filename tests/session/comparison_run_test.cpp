@@ -2,6 +2,7 @@
 #include "session/trial/comparison_run.h"
 
 #include "exercises/checking.h"
+#include "kernel/step_words.h"
 #include "lesson/run.h"
 #include "practice/round.h"
 #include "session/library/shelf.h"
@@ -74,15 +75,21 @@ TEST_F(ComparisonRunTest, ACaptionWaitsForItsToken) {
             const figures::StepTiming timing = topic.timeStep(events, run.timeline().world());
             double fraction = 0;
             for (double age = 0; session::ComparisonRun::isMoving(playback); age += frameSeconds) {
-                const session::Narration told = comparison->caption(1, playback);
+                const session::Cue told = comparison->caption(1, playback);
                 if (!told.event) ++arrivals;
                 for (std::size_t at = 0; at < timing.cues.size(); ++at)
-                    ASSERT_TRUE(told.event != &events[at] || timing.cues[at] <= age) << told.what;
+                    ASSERT_TRUE(!told.event || told.event->kind != events[at].kind ||
+                                timing.cues[at] <= age)
+                        << told.sentence;
                 fraction = comparison->fractionAfter(fraction, frameSeconds, true);
                 playback.tick(frameSeconds);
             }
             EXPECT_LT(fraction, 1);
-            EXPECT_EQ(comparison->caption(1, playback).event, mainEvent(events));
+            const std::optional<Event> told = comparison->caption(1, playback).event;
+            const Event* main = mainEvent(events);
+            ASSERT_EQ(told.has_value(), main != nullptr);
+            EXPECT_TRUE(!told || (told->kind == main->kind &&
+                                  std::ranges::equal(told->fields, main->fields)));
         }
     }
     EXPECT_GT(arrivals, 0);

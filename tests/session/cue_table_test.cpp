@@ -7,7 +7,6 @@
 namespace lockstep::testing {
 namespace {
 
-using session::compileCues;
 using session::Cue;
 using Source = Cue::Source;
 using Cues = std::vector<Cue>;
@@ -20,6 +19,13 @@ const std::string election = "topic raft\nservers 5\nseed 7\nlatency 10 ms\ntime
 const std::string twoLeaders =
     "topic raft\nservers 4\nflaw half-quorum\npartition S1 S2 | S3 S4\ntimeout S1\ntimeout S3\n"
     "run 40 ms\n";
+
+Cues compileCues(const Timeline& run, const lesson::Sandbox& content,
+                 const session::PlacedNotes& notes, Step first, Step last) {
+    session::CueTable table(run, content, notes);
+    const std::span<const session::Cue> cues = table.between(first, last);
+    return {cues.begin(), cues.end()};
+}
 
 Cues cuesOf(const Timeline& run, const lesson::Sandbox& content) {
     return compileCues(run, content, session::notesOf(run), 0, run.stepCount());

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "kernel/step_words.h"
 #include "session/staged.h"
 
 namespace lockstep::testing {

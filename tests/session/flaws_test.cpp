@@ -8,11 +8,14 @@
 #include "catalog/catalog.h"
 #include "kernel/offers.h"
 #include "kernel/random.h"
+#include "kernel/step_words.h"
 #include "lesson/run.h"
 #include "script/beside.h"
 #include "script/json_lines.h"
 #include "session/flaw_cases.h"
-#include "session/playback/narration.h"
+#include "session/lesson/hidden_flaws.h"
+#include "session/playback/cue_words.h"
+#include "session/run/run_queries.h"
 #include "session/sandbox/sandbox_rules.h"
 
 namespace lockstep::testing {
@@ -39,10 +42,13 @@ protected:
     }
 
     static void checkFlawedStep(const Timeline& run, const FlawCase& one) {
-        const session::Narration narration = session::narrate(run);
-        ASSERT_TRUE(narration.event && narration.event->sentence.flaw);
-        EXPECT_STREQ(run.topic().info().flaws.at(*narration.event->sentence.flaw).name, one.flaw);
-        EXPECT_THAT(narration.why, HasSubstr("would"));
+        const session::Cue cue = session::cueOfMoment(run.moment());
+        ASSERT_TRUE(cue.event && cue.event->sentence.flaw);
+        EXPECT_STREQ(run.topic().info().flaws.at(*cue.event->sentence.flaw).name, one.flaw);
+        // The sandbox file may give the cue a reason of its own.
+        EXPECT_THAT(cue.reason, Not(IsEmpty()));
+        EXPECT_THAT(session::describeForLearner(*cue.event, run.setup(), Citations::omit).why,
+                    HasSubstr("would"));
         const lesson::Sandbox& content = lesson::builtInSandbox(one.topic);
         const auto lines = session::activeLines(content, run);
         ASSERT_THAT(lines, Not(IsEmpty()));

@@ -6,11 +6,12 @@
 
 #include "drawing/spoilers.h"
 #include "figures/view.h"
+#include "kernel/step_words.h"
 #include "lesson/files.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
+#include "session/playback/cue_words.h"
 #include "session/playback/milestone_text.h"
-#include "session/playback/narration.h"
 #include "session/task/goal_checklist.h"
 #include "session/task/goal_controls.h"
 
@@ -117,7 +118,7 @@ TEST_F(LearnerView, BuiltInLessonsHaveNoEngineWording) {
 
 TEST_F(LearnerView, ScriptSyntaxBecomesASentence) {
     const auto narrated = [&](const char* script) {
-        return narrate(*runOf(script), Citations::omit).what;
+        return cueOfMoment(runOf(script)->moment()).sentence;
     };
     EXPECT_EQ(narrated("topic paxos\nsend accept 1.P1=y A1"), "P1 asks A1 to accept y.");
     EXPECT_EQ(narrated("topic raft\nservers 3\nlabel S3 Oslo\npartition S1 S2 | S3"),

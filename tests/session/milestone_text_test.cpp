@@ -7,19 +7,28 @@
 
 #include "every_scenario.h"
 #include "kernel/step_trace.h"
+#include "kernel/step_words.h"
 
 namespace lockstep::testing {
 namespace {
 
 class MilestoneTexts : public EveryScenario {
 protected:
-    session::MilestoneText current() const {
-        return session::milestoneText(session::narrate(run.timeline()), run.timeline());
+    struct Text {
+        std::string label;
+        std::string headline;
+    };
+    static Text textOf(const Event& event, const Timeline& timeline) {
+        const lockstep::Setup& setup = timeline.setup();
+        const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
+        return {session::milestoneLabel(event, setup, content),
+                session::milestoneHeadline(event, session::labeledFields(event, setup), setup,
+                                           content)};
     }
+    Text current() const { return textOf(*mainEvent(run.timeline().events()), run.timeline()); }
     // Reports each sentence of the narration once.
     void check(const Event& event, const Timeline& timeline, bool needsLabel) {
-        const auto [label, headline] = session::milestoneText(
-            event, timeline.setup(), lesson::builtInSandbox(timeline.topic().info().id));
+        const auto [label, headline] = textOf(event, timeline);
         const bool isGood = (!needsLabel || !label.empty()) &&
                             label.size() <= session::maxMilestoneLabel &&
                             headline.size() <= session::maxMilestoneHeadline;
@@ -94,17 +103,6 @@ TEST_F(MilestoneTexts, AFlawedDecisionIsNotDescribedAsACorrectOne) {
     ASSERT_EQ(run.act("flaw counts-no-votes on"), "");
     stepTo("raft.leader_elected");
     EXPECT_THAT(current().headline, ::testing::Not(::testing::HasSubstr("wins")));
-}
-
-TEST_F(MilestoneTexts, AnAdoptedValueNamesTheOverlapOfTheQuorums) {
-    open("paxos", 2);
-    for (const char* line : {"crash A3", "propose P1 x"})
-        ASSERT_EQ(run.act(line), "");
-    stepTo("paxos.done");
-    for (const char* line : {"restart A3", "crash A1", "propose P2 y"})
-        ASSERT_EQ(run.act(line), "");
-    stepTo("paxos.value_adopted");
-    EXPECT_EQ(current().headline, "Quorums overlap at A2: P2 must propose x, not y.");
 }
 
 }  // namespace

@@ -81,8 +81,8 @@ TEST_F(CueSlides, BetweenTwoNotesNothingIsSaidAndNoNodeMoves) {
 
 TEST_F(CueSlides, AVideoOfMilestonesRestsOnEveryCueOfPlay) {
     const auto run = play("topic raft\nseed 23\nrun 300 ms\ncrash S3\nrun 600 ms\n");
-    const std::vector<session::Cue> cues =
-        session::compileCues(*run, lesson::builtInSandbox("raft"), {}, 0, run->step());
+    session::CueTable table(*run);
+    const std::span<const session::Cue> cues = table.between(0, run->step());
     const std::vector<Slide> slides = milestonesOf(run);
     std::vector<std::string> told;
     for (std::size_t next = 1; next < slides.size(); ++next) {

@@ -12,6 +12,7 @@
 #include "lesson/slide_figure.h"
 #include "lesson/stopwatch.h"
 #include "session/lesson/page_list.h"
+#include "session/run/run_queries.h"
 #include "session/run/timed_replay.h"
 #include "session/task/goal_controls.h"
 #include "session/task/goal_decisions.h"

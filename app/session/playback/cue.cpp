@@ -10,8 +10,6 @@ double Cue::readingSeconds() const {
     return 1 + static_cast<double>(lesson::countWords(sentence)) / wordsPerSecond;
 }
 
-std::string Cue::plainSentence() const { return withoutEmphasis(sentence); }
-
 std::string withoutEmphasis(std::string plain) {
     for (std::size_t at = 0; (at = plain.find("**", at)) != std::string::npos;)
         plain.erase(at, 2);

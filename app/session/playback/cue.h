@@ -16,6 +16,9 @@ struct Situation;
 
 inline constexpr std::size_t maxCueWords = 24;
 
+// Without the marks around new terms.
+std::string withoutEmphasis(std::string plain);
+
 struct Cue {
     // In rising priority. A `step` is not in the table: it is whatever step the user has moved to.
     enum class Source : std::uint8_t { step, event, action, situation, answer, violation, note };
@@ -43,11 +46,8 @@ struct Cue {
 
     // How long Play rests on it.
     double readingSeconds() const;
-    std::string plainSentence() const;
+    std::string plainSentence() const { return withoutEmphasis(sentence); }
 };
-
-// Without the marks around new terms.
-std::string withoutEmphasis(std::string plain);
 
 struct PlacedNote {
     int branch = 0;

@@ -6,6 +6,7 @@
 
 #include "base/decimal.h"
 #include "kernel/network_events.h"
+#include "kernel/step_words.h"
 #include "session/playback/cue_words.h"
 
 namespace lockstep::session {
@@ -35,9 +36,7 @@ std::vector<std::size_t> notesOnPath(const Timeline& timeline, const PlacedNotes
 
 script::FactList watchedFacts(const lesson::Sandbox::Answer& spec, const AnyWorld& world) {
     if (spec.watched.name.empty()) return {};
-    return script::readFacts(
-        [&](const Glob& glob, const FactSink& sink) { world.visitFacts(glob, sink); },
-        Glob(spec.watched.name));
+    return script::readFacts(FactsOfWorld{world}, Glob(spec.watched.name));
 }
 
 // {name} is the part of the fact's name that its pattern leaves open. Empty if nothing has changed.
@@ -194,21 +193,20 @@ bool CueScheduler::addAction(const SituationPointer& begun) {
         // A scenario shows the effect of its own actions as it unfolds.
         if (spec.wait > Duration() && nextNote_ < notesAhead_.size()) continue;
         for (const Event& event : events_) {
-            const auto isThisEvent = [&](const auto& id) { return id.name == event.kind->id; };
+            if (awaited_ || !listsName(spec.events, event.kind->id)) continue;
             const Situation answer{&spec, &timeline_.topic().info(), event, step_};
-            if (!awaited_ && std::ranges::any_of(spec.events, isThisEvent) &&
-                answer.meets(spec.begins, *world_))
+            if (answer.meets(spec.begins, *world_))
                 awaited_ = {&spec, answer, world_->now() + spec.wait, watchedFacts(spec, *world_)};
         }
     }
     if (addAnswer(false)) return true;
     // A situation such as "S1 crashes. The cluster has no leader." tells the action too, and so
     // does one that is just what the action does.
-    const std::string label = milestoneText(*main, world_->setup(), content_).label;
-    if (begun && !awaited_ &&
-        ((!label.empty() && begun->headline(*world_).starts_with(label)) ||
-         (!isSharedEvent(*main->kind) && begun->ink() == drawing::Ink::accent)))
-        return false;
+    if (begun && !awaited_) {
+        if (!isSharedEvent(*main->kind) && begun->ink() == drawing::Ink::accent) return false;
+        const std::string label = milestoneLabel(*main, world_->setup(), content_);
+        if (!label.empty() && begun->headline(*world_).starts_with(label)) return false;
+    }
     addEvent(*main, Cue::Source::action);
     // One of the topic's own actions is told by what it does.
     Cue& cue = cues_.back();

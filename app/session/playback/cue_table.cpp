@@ -6,16 +6,10 @@
 #include <algorithm>
 
 #include "kernel/short_text.h"
+#include "kernel/step_words.h"
 #include "session/playback/cue_words.h"
 
 namespace lockstep::session {
-
-std::vector<Cue> compileCues(const Timeline& timeline, const lesson::Sandbox& content,
-                             const PlacedNotes& notes, Step first, Step last) {
-    CueTable table(timeline, content, notes);
-    const std::span<const Cue> cues = table.between(first, last);
-    return {cues.begin(), cues.end()};
-}
 
 std::string cueTableText(std::span<const Cue> cues) {
     constexpr const char* sources[] = {"step",   "event",     "action", "situation",

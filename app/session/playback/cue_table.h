@@ -9,13 +9,10 @@
 
 namespace lockstep::session {
 
-// The cues that come to rest from step `first` to step `last`, both included. It changes nothing.
-std::vector<Cue> compileCues(const Timeline& timeline, const lesson::Sandbox& content,
-                             const PlacedNotes& notes, Step first, Step last);
 // One row for each cue: its step, time, source, subject and sentence.
 std::string cueTableText(std::span<const Cue> cues);
 
-// Caches compileCues() until the branch changes. What it returns is valid until the next call.
+// It never changes the timeline. What it returns is valid until the next call.
 class CueTable {
 public:
     // The timeline and the content must outlive the table.
@@ -29,8 +26,9 @@ public:
     const lesson::Sandbox& content() const { return content_; }
     const PlacedNotes& notes() const { return notes_; }
 
-    // After a long jump, cues and situations start a few thousand steps before `first`. Past the
-    // end of the branch, they follow what the clock would do.
+    // The cues that come to rest from step `first` to step `last`, both included. After a long
+    // jump, cues and situations start a few thousand steps before `first`. Past the end of the
+    // branch, they follow what the clock would do.
     std::span<const Cue> between(Step first, Step last);
     // The same from `first` on, up to at least one cue after that step, unless none comes soon.
     std::span<const Cue> ahead(Step first);

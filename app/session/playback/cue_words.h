@@ -14,7 +14,9 @@ Cue cueOfEvent(const Event& event, const Events& related, const AnyWorld& world,
 Cue cueOfSituation(const SituationPointer& situation, const AnyWorld& world,
                    const std::vector<lesson::Reference>* sentences = nullptr);
 Cue cueOfViolation(const Break& violation, const Timeline& timeline, const Events& events);
-// The step that the timeline is at, with its position.
+// What a step did, even if it violates an invariant. The default content is the topic's own file.
+Cue cueOfMoment(const Moment& moment, const lesson::Sandbox* content = nullptr);
+// The step that the timeline is at, with its position. A violation goes before its events.
 Cue cueOfStep(const Timeline& timeline, const lesson::Sandbox& content);
 
 }  // namespace lockstep::session

@@ -19,8 +19,9 @@ const EventWording* findWording(const Event& event, const lesson::Sandbox& conte
         return (!one.isFlawed || event.sentence.flaw) &&
                (one.field.empty() || event.find(one.field));
     };
+    const std::string_view id = event.kind->id;
     for (const lesson::Sandbox::EventEntry& entry : content.events) {
-        if (entry.event.name != event.kind->id) continue;
+        if (entry.event.name != id) continue;
         const auto found = std::find_if(entry.wordings.begin(), entry.wordings.end(), matches);
         if (found != entry.wordings.end() && hasPart(*found)) return &*found;
     }
@@ -33,9 +34,11 @@ std::string topicOfEvent(std::string_view id) { return std::string(id.substr(0, 
 
 Condition fillCondition(std::string_view pattern, const Event& event, const Setup& setup,
                         script::Asking asking) {
-    constexpr std::size_t maxCompiled = 4096;
+    // A condition that names a message or a value is rarely used twice, so a small cache is faster.
+    constexpr std::size_t maxCompiled = 512;
     thread_local std::unordered_map<std::string, Condition> compiled;
-    std::string filled;
+    thread_local std::string filled;  // keeps its capacity
+    filled.clear();
     for (std::size_t open = 0; (open = pattern.find('{')) != std::string_view::npos;) {
         const std::size_t close = pattern.find('}', open);
         const Field* field = event.find(pattern.substr(open + 1, close - open - 1));
@@ -44,11 +47,13 @@ Condition fillCondition(std::string_view pattern, const Event& event, const Setu
         pattern.remove_prefix(close + 1);
     }
     filled.append(pattern);
+    const std::size_t length = filled.size();
+    if (asking == script::Asking::forValue) filled += '?';
     if (compiled.size() == maxCompiled) compiled.clear();
-    const auto [entry, isNew] =
-        compiled.try_emplace(asking == script::Asking::forValue ? filled + '?' : filled);
+    const auto [entry, isNew] = compiled.try_emplace(filled);
+    if (!isNew) return entry->second;
     std::vector<Fault> ignored;  // `lockstep check` reports a condition that cannot be read
-    if (auto read = isNew ? script::readExpression(filled, 1, ignored, asking) : std::nullopt)
+    if (auto read = script::readExpression({filled.data(), length}, 1, ignored, asking))
         entry->second = std::make_shared<const script::Expression>(std::move(*read));
     return entry->second;
 }
@@ -81,9 +86,11 @@ bool isTrueIn(const AnyWorld& world, const Event& event, const lesson::Sandbox& 
     const std::string& pattern = wordingOf(event, content).condition.name;
     const Condition condition =
         pattern.empty() ? nullptr : fillCondition(pattern, event, world.setup());
-    return !condition || condition->holds([&](const Glob& glob, const FactSink& sink) {
-        world.visitFacts(glob, sink);
-    });
+    return !condition || condition->holds(FactsOfWorld{world});
+}
+
+bool listsName(const std::vector<lesson::Reference>& list, std::string_view name) {
+    return std::ranges::find(list, name, &lesson::Reference::name) != list.end();
 }
 
 bool isDecisionEvent(const Event& event) {

@@ -14,6 +14,16 @@ namespace lockstep::session {
 
 using Condition = std::shared_ptr<const script::Expression>;
 
+// The facts that every condition can read: the time, and the world's own.
+struct FactsOfWorld {
+    const AnyWorld& world;
+
+    void operator()(const Glob& glob, const FactSink& sink) const {
+        if (glob.matches("time")) sink("time", Value(world.now()));
+        world.visitFacts(glob, sink);
+    }
+};
+
 // Fills the event's fields into a condition such as "{server}.term = {term}". Null if the event
 // lacks one of them. Each distinct result is compiled once.
 Condition fillCondition(std::string_view pattern, const Event& event, const Setup& setup,
@@ -31,6 +41,7 @@ inline bool isRoutine(const EventKind& kind, const lesson::Sandbox& content) {
     return tellingOf(kind, content) == lesson::Sandbox::EventEntry::Telling::never;
 }
 bool isTrueIn(const AnyWorld& world, const Event& event, const lesson::Sandbox& content);
+bool listsName(const std::vector<lesson::Reference>& list, std::string_view name);
 
 // A milestone, a refusal, or an event that a quorum or a flaw decided.
 bool isDecisionEvent(const Event& event);

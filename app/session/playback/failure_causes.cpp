@@ -6,6 +6,7 @@
 #include <span>
 
 #include "kernel/step_trace.h"
+#include "kernel/step_words.h"
 #include "session/playback/event_entries.h"
 
 namespace lockstep::session {

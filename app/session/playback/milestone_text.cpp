@@ -3,18 +3,14 @@
 
 #include <algorithm>
 #include <deque>
-#include <optional>
 #include <span>
-#include <utility>
 
 #include "base/message.h"
 #include "base/percent_text.h"
 #include "base/text.h"
 #include "kernel/network_events.h"
 #include "kernel/network_play.h"
-#include "kernel/step_trace.h"
 #include "kernel/step_words.h"
-#include "session/playback/cue.h"
 #include "session/playback/event_entries.h"
 #include "session/sandbox/sandbox_settings.h"
 
@@ -24,9 +20,8 @@ namespace {
 // Null if there is none.
 template <class Fields>
 auto findEventField(Fields& fields, std::string_view name) -> decltype(&fields.front().second) {
-    for (auto& [known, value] : fields)
-        if (known == name) return &value;
-    return nullptr;
+    const auto found = std::ranges::find(fields, name, &EventFields::value_type::first);
+    return found == fields.end() ? nullptr : &found->second;
 }
 
 // "calls" gives the field's value, and "calls|was|were" the word that agrees with it.
@@ -41,24 +36,31 @@ std::optional<std::string> fillPlaceholder(std::string_view inside, const EventF
     return std::string(*value == "1" ? words.substr(0, second) : words.substr(second + 1));
 }
 
-// Empty if a field is missing.
-std::string fillTemplate(std::string_view pattern, const EventFields& fields) {
+// Empty if a field or a fact is missing.
+std::string fillTemplate(std::string_view pattern, const EventFields& fields,
+                         const FactText& factText = {}) {
     std::string result;
     while (true) {
-        const std::size_t open = pattern.find('{');
-        const std::size_t close = pattern.find('}', open);
+        std::size_t open = pattern.find('{');
+        const std::size_t fact = factText ? pattern.substr(0, open).find('<') : open;
+        const bool isFact = fact < open && pattern.find('>', fact) != std::string_view::npos;
+        if (isFact) open = fact;
+        const std::size_t close = pattern.find(isFact ? '>' : '}', open);
         if (close == std::string_view::npos) return result.append(pattern);
-        const auto value = fillPlaceholder(pattern.substr(open + 1, close - open - 1), fields);
+        const std::string_view inside = pattern.substr(open + 1, close - open - 1);
+        auto value = isFact ? factText(inside) : fillPlaceholder(inside, fields);
         if (!value) return {};
         result.append(pattern.substr(0, open));
         pattern.remove_prefix(close + 1);
-        result += text::valueBefore(pattern, *value);
+        result += isFact ? *value : text::valueBefore(pattern, std::move(*value));
     }
 }
 
 // A change of a setting is described with the labels that the settings panel has.
 // A setting of a part or an arrow also gets the field `owner`.
-void useSettingLabels(EventFields& fields, const Setup& setup, const lesson::Sandbox& content) {
+EventFields withSettingLabels(EventFields fields, const Event& event, const Setup& setup,
+                              const lesson::Sandbox& content) {
+    if (event.kind != &network::dialTurned) return fields;
     if (const std::string* part = findEventField(fields, "part")) {
         fields.push_back({"owner", *part});
     } else if (const std::string* from = findEventField(fields, "from");
@@ -67,91 +69,25 @@ void useSettingLabels(EventFields& fields, const Setup& setup, const lesson::San
     }
     std::string& setting = *findEventField(fields, "dial");
     const lesson::Sandbox::Control* control = content.find(setting);
-    if (!control) return;
+    if (!control) return fields;
     setting = control->label;
     std::string& value = *findEventField(fields, "value");
     for (const lesson::Sandbox::Option& option : control->options)
         if (option.value.name == value) value = option.label;
     value = valueLabel({}, {}, value);
+    return fields;
 }
 
-// What a change of a setting means for the whole system. Empty if the file does not say.
-MilestoneText settingChange(const Event& event, const Setup& setup,
-                            const lesson::Sandbox& content) {
+// What a change of a setting means for the whole system. Blank if the file does not say.
+lesson::Sandbox::Change settingChange(const Event& event, const Setup& setup,
+                                      const lesson::Sandbox& content) {
     if (event.kind != &network::dialTurned || event.find("server")) return {};
     if (event.find("from") && setup.scenario.arrows.empty()) return {};
     const auto* control = content.find(toText(event.field("dial"), setup));
     if (!control) return {};
-    EventFields fields = labeledFields(event, setup);
-    useSettingLabels(fields, setup, content);
     for (const lesson::Sandbox::Change& change : control->changes)
-        if (change.to.empty() || change.to == toText(event.field("value"), setup))
-            return {fillTemplate(change.label, fields), fillTemplate(change.sentence, fields)};
+        if (change.to.empty() || change.to == toText(event.field("value"), setup)) return change;
     return {};
-}
-
-MilestoneText fillMilestone(const Event& event, EventFields fields, const Setup& setup,
-                            const lesson::Sandbox& content) {
-    if (event.kind == &network::dialTurned) useSettingLabels(fields, setup, content);
-    MilestoneText result;
-    if (const auto* entry = findTitles(event, content)) {
-        result = {fillFirstTemplate(entry->labels, fields, maxMilestoneLabel),
-                  fillFirstTemplate(entry->titles, fields, maxMilestoneHeadline)};
-    }
-    const MilestoneText change = settingChange(event, setup, content);
-    if (!change.label.empty()) result.label = change.label;
-    if (!change.headline.empty()) result.headline = change.headline;
-    if (result.headline.empty()) result.headline = told(event, setup, Citations::omit).what;
-    if (!event.sentence.flaw) return result;
-    if (result.label.empty()) result.label = "Rule broken";
-    if (result.headline.size() > maxMilestoneHeadline) {
-        result.headline = event.atServer ? text::message("{node} breaks a rule of the protocol.",
-                                                         {{"node", setup.label(event.where)}})
-                                         : "A broken rule changes the outcome of this step.";
-    }
-    return result;
-}
-
-// The servers that cast the deciding vote after the decision. The diagram marks them too.
-ServerSet lateVoters(const Event& vote, Step decision, const Timeline& timeline) {
-    constexpr Step maxSteps = 500;
-    const auto isSameOrVoter = [&](const NamedField& own, const Event& other) {
-        const Field* same = other.find(own.name);
-        return !same || *same == own.value ||
-               own.name == subjectOf(vote).value_or(NamedField()).name;
-    };
-    const std::vector<NamedField> fields = namedFields(vote);
-    ServerSet voters;
-    timeline.visitSteps(
-        decision, std::min(timeline.step(), decision + maxSteps),
-        [&](Step, const AnyWorld&, const AnyWorld&, const Events& events) {
-            for (const Event& event : events)
-                if (event.kind == vote.kind &&
-                    std::all_of(fields.begin(), fields.end(),
-                                [&](const NamedField& own) { return isSameOrVoter(own, event); }))
-                    voters.insert(event.where);
-        });
-    return voters;
-}
-
-// The members of `quorum` that also decided an earlier event of this kind. The two events must
-// agree on the fields that they share, such as the ballot and the value.
-std::string quorumOverlap(ServerSet quorum, const EventFields& fields, const std::string& kind,
-                          const Timeline& timeline) {
-    const Step step = timeline.find(kind, 1);
-    if (step == 0 || step > timeline.step()) return {};
-    const StepTrace trace(timeline, step);
-    std::vector<std::string> names;
-    for (const Event& earlier : trace.at(step).events) {
-        if (earlier.kind->id != kind) continue;
-        for (const auto& [name, value] : labeledFields(earlier, timeline.setup()))
-            if (const std::string* own = findEventField(fields, name); own && *own != value)
-                return {};
-        const ServerSet late = lateVoters(trace.at(step).events.front(), step, timeline);
-        for (const ServerId id : ServerSet(quorum.bits() & (earlier.deciders.bits() | late.bits())))
-            names.push_back(timeline.setup().label(id));
-    }
-    return text::list(names);
 }
 
 // "{S1, S2} and {S3}"
@@ -219,12 +155,10 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
     Telling telling = tellWithLists(event, setup, citations);
     const char* pattern = learnerTemplate(event);
     if (!pattern) return telling;
-    const MilestoneText change =
-        settingChange(event, setup, lesson::builtInSandbox(setup.scenario.topic));
-    if (!change.headline.empty()) return {change.headline, telling.why};
-    EventFields fields = labeledFields(event, setup);
-    if (event.kind == &network::dialTurned)
-        useSettingLabels(fields, setup, lesson::builtInSandbox(setup.scenario.topic));
+    const lesson::Sandbox& content = lesson::builtInSandbox(setup.scenario.topic);
+    EventFields fields = withSettingLabels(labeledFields(event, setup), event, setup, content);
+    const std::string change = fillTemplate(settingChange(event, setup, content).sentence, fields);
+    if (!change.empty()) return {change, telling.why};
     if (event.kind == &network::partitioned)
         *findEventField(fields, "groups") = partitionSidesText(event.field("groups"), setup);
     if (std::string* message = findEventField(fields, "message"))
@@ -239,6 +173,7 @@ Telling describeForLearner(const Event& event, const Setup& setup, Citations cit
 
 EventFields labeledFields(const Event& event, const Setup& setup) {
     EventFields fields;
+    fields.reserve(maxEventFields);
     for (const NamedField& field : namedFields(event))
         fields.emplace_back(field.name, fieldLabel(field.value, setup));
     // A value that JSON leaves out is still there for a template, unless it is empty.
@@ -252,6 +187,7 @@ EventFields labeledFields(const Event& event, const Setup& setup) {
 
 EventFields labeledFields(const Event& event, const Events& step, const Setup& setup) {
     EventFields fields = labeledFields(event, setup);
+    if (std::ranges::count(step, event.kind, &Event::kind) < 2) return fields;
     std::vector<std::string> subjects;
     for (const Event& other : step) {
         const auto subject = other.kind == event.kind ? subjectOf(other) : std::nullopt;
@@ -266,36 +202,12 @@ EventFields labeledFields(const Event& event, const Events& step, const Setup& s
     return fields;
 }
 
-std::string fillWording(const std::vector<lesson::Reference>& templates, const Event& event,
-                        const Events& related, const Setup& setup) {
-    if (templates.empty()) return {};
-    EventFields fields = labeledFields(event, related, setup);
-    const std::optional<NamedField> subject = subjectOf(event);
-    for (const Event& other : related) {
-        const Field* same = subject ? other.find(subject->name) : nullptr;
-        if (!same || *same != subject->value) continue;
-        for (auto& field : labeledFields(other, setup))
-            fields.push_back(std::move(field));
-    }
-    return fillFirstTemplate(templates, fields, std::string::npos);
-}
-
-std::string sentenceForSeveral(const Moment& moment) {
-    const Event* event = moment.events ? mainEvent(*moment.events) : nullptr;
-    if (!event) return {};
-    const Setup& setup = moment.after->setup();
-    const EventFields fields = labeledFields(*event, *moment.events, setup);
-    if (!findEventField(fields, "several")) return {};
-    const auto& own = wordingOf(*event, lesson::builtInSandbox(setup.scenario.topic)).sentences;
-    const std::string forAll = fillWording(own, *event, *moment.events, setup);
-    return forAll == fillWording(own, *event, {}, setup) ? std::string() : withoutEmphasis(forAll);
-}
-
 std::string fillFirstTemplate(const std::vector<lesson::Reference>& templates,
-                              const EventFields& fields, std::size_t maxLength) {
+                              const EventFields& fields, std::size_t maxLength,
+                              const FactText& factText) {
     std::string result;
     for (const lesson::Reference& pattern : templates) {
-        std::string filled = fillTemplate(pattern.name, fields);
+        std::string filled = fillTemplate(pattern.name, fields, factText);
         if (filled.empty()) continue;
         result = std::move(filled);
         if (result.size() <= maxLength) break;
@@ -312,27 +224,26 @@ const Event* milestoneEvent(const Events& events) {
     return found == events.end() ? primary : &*found;
 }
 
-MilestoneText milestoneText(const Event& event, const Setup& setup,
-                            const lesson::Sandbox& content) {
-    return fillMilestone(event, labeledFields(event, setup), setup, content);
+std::string milestoneLabel(const Event& event, const Setup& setup, const lesson::Sandbox& content) {
+    const EventFields fields =
+        withSettingLabels(labeledFields(event, setup), event, setup, content);
+    std::string label = fillTemplate(settingChange(event, setup, content).label, fields);
+    if (const auto* entry = findTitles(event, content); entry && label.empty())
+        label = fillFirstTemplate(entry->labels, fields, maxMilestoneLabel);
+    return label.empty() && event.sentence.flaw ? "Rule broken" : label;
 }
 
-MilestoneText milestoneText(const Narration& narration, const Timeline& timeline) {
-    if (narration.violated) {
-        return {violationLabel, text::message("The invariant “{invariant}” is violated.",
-                                              {{"invariant", narration.violated->title}})};
-    }
-    if (!narration.event) return {{}, narration.what};
-    const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
-    const Events& events = narration.events ? *narration.events : timeline.events();
-    EventFields fields = labeledFields(*narration.event, events, timeline.setup());
-    const auto* entry = findTitles(*narration.event, content);
-    if (entry && !entry->overlaps.name.empty()) {
-        const ServerSet quorum = decidersOf(events);
-        std::string overlap = quorumOverlap(quorum, fields, entry->overlaps.name, timeline);
-        if (!overlap.empty()) fields.emplace_back("overlap", std::move(overlap));
-    }
-    return fillMilestone(*narration.event, std::move(fields), timeline.setup(), content);
+std::string milestoneHeadline(const Event& event, EventFields fields, const Setup& setup,
+                              const lesson::Sandbox& content) {
+    fields = withSettingLabels(std::move(fields), event, setup, content);
+    std::string headline = fillTemplate(settingChange(event, setup, content).sentence, fields);
+    if (const auto* entry = findTitles(event, content); entry && headline.empty())
+        headline = fillFirstTemplate(entry->titles, fields, maxMilestoneHeadline);
+    if (headline.empty()) headline = told(event, setup, Citations::omit).what;
+    if (!event.sentence.flaw || headline.size() <= maxMilestoneHeadline) return headline;
+    return event.atServer ? text::message("{node} breaks a rule of the protocol.",
+                                          {{"node", setup.label(event.where)}})
+                          : "A broken rule changes the outcome of this step.";
 }
 
 }  // namespace lockstep::session

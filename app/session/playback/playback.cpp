@@ -18,24 +18,14 @@ Step lastStepWhileTrue(const Cue& cue, const Timeline& timeline, Step last) {
     std::vector<Fault> ignored;  // reading the script has reported them
     const auto condition = script::readExpression(cue.options.condition, 1, ignored);
     StepTrace trace(timeline, timeline.step());
-    const auto facts = [&](const Glob& glob, const FactSink& sink) {
-        if (glob.matches("time")) sink("time", Value(trace.world().now()));
-        trace.world().visitFacts(glob, sink);
-    };
     while (trace.last() < last && trace.extend())
         if (cue.situation ? !cue.situation->holds(trace.world())
-                          : condition && !condition->holds(facts))
+                          : condition && !condition->holds(FactsOfWorld{trace.world()}))
             return trace.last() - 1;
     return last;
 }
 
 }  // namespace
-
-bool anythingInFlight(const AnyWorld& world) {
-    bool any = false;
-    world.visitMessages([&](const MessageView&) { any = true; });
-    return any;
-}
 
 Playback::Playback(Run& run) : run_(run) {
     speed.changed.subscribe([this] {

@@ -17,8 +17,6 @@
 
 namespace lockstep::session {
 
-bool anythingInFlight(const AnyWorld& world);
-
 class Playback {
 public:
     enum class Mode : std::uint8_t {

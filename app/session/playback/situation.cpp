@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <unordered_map>
 
 #include "base/decimal.h"
 #include "base/text.h"
@@ -12,28 +13,30 @@
 namespace lockstep::session {
 namespace {
 
-// Empty if a field or a fact is missing.
-std::string fillWithFacts(std::string_view pattern, const Situation& situation,
-                          const AnyWorld& world) {
-    EventFields fields = labeledFields(situation.event, world.setup());
-    fields.insert(fields.begin(), situation.measured.begin(), situation.measured.end());
-    std::string result;
-    while (true) {
-        const std::size_t open = pattern.find('<');
-        const std::size_t close = pattern.find('>', open);
-        const std::string plain(pattern.substr(0, close == std::string_view::npos ? close : open));
-        const std::string filled = fillFirstTemplate({{plain, {}}}, fields, std::string::npos);
-        if (filled.empty() && !plain.empty()) return {};
-        result += filled;
-        if (close == std::string_view::npos) return result;
-        std::string_view fact = pattern.substr(open + 1, close - open - 1);
-        const bool isPercent = fact.ends_with('%');
-        if (isPercent) fact.remove_suffix(1);
-        const std::optional<std::string> value = situation.valueOf(fact, world);
-        if (!value) return {};
-        result += factInSentence(*value, isPercent, world.setup());
-        pattern.remove_prefix(close + 1);
+// The terms of "A and B and C", in the order of their cost. A setting often rules a situation out,
+// and a term that names a field may have to be compiled for each event.
+const std::vector<std::string>& termsOf(const std::string& condition) {
+    thread_local std::unordered_map<std::string, std::vector<std::string>> known;
+    std::vector<std::string>& terms = known[condition];
+    if (!terms.empty()) return terms;
+    std::size_t start = 0;
+    int depth = 0;
+    for (std::size_t at = 0; at < condition.size(); ++at) {
+        const std::string_view rest = std::string_view(condition).substr(at);
+        if (rest.starts_with('"') || (depth == 0 && rest.starts_with(" or ")))
+            return terms = {condition};
+        if (rest.starts_with('(')) ++depth;
+        if (rest.starts_with(')')) --depth;
+        if (depth > 0 || !rest.starts_with(" and ")) continue;
+        terms.push_back(condition.substr(start, at - start));
+        start = at + std::string_view(" and ").size();
     }
+    terms.push_back(condition.substr(start));
+    std::ranges::stable_sort(terms, {}, [](std::string_view term) {
+        const bool isSetting = term.find("dial.") != term.npos || term.starts_with("flaws");
+        return std::pair(!isSetting, term.find_first_of("{*") != term.npos);
+    });
+    return terms;
 }
 
 }  // namespace
@@ -56,25 +59,31 @@ std::string factInSentence(const std::string& value, bool isPercent, const Setup
 }
 
 void Situation::visitFacts(const AnyWorld& world, const Glob& glob, const FactSink& sink) const {
+    bool isFound = false;
+    const auto report = [&](std::string_view name, const Value& value) {
+        isFound = true;
+        sink(name, value);
+    };
     if (glob.exactPart(0) == "event") {
         for (const NamedField& field : namedFields(event)) {
             const std::string name = "event." + std::string(field.name);
             const bool isDuration = field.value.kind == Field::Kind::duration;
             if (glob.matches(name))
-                sink(name, isDuration ? Value(Duration(field.value.value))
-                                      : Value(toText(field.value, world.setup())));
+                report(name, isDuration ? Value(Duration(field.value.value))
+                                        : Value(toText(field.value, world.setup())));
         }
     }
-    if (glob.matches("time")) sink("time", Value(world.now()));
-    visitSettings(world, *topic, glob, sink);
-    world.visitFacts(glob, sink);
+    visitSettings(world, *topic, glob, report);
+    // Most conditions ask about settings, and the world would search its whole table for them.
+    if (!isFound || !glob.exact()) FactsOfWorld{world}(glob, sink);
 }
 
 bool Situation::meets(const lesson::Reference& condition, const AnyWorld& world) const {
     if (condition.name.empty()) return true;
-    const Condition filled = fillCondition(condition.name, event, world.setup());
-    return filled && filled->holds([&](const Glob& glob, const FactSink& sink) {
-        visitFacts(world, glob, sink);
+    const auto facts = std::bind_front(&Situation::visitFacts, this, std::cref(world));
+    return std::ranges::all_of(termsOf(condition.name), [&](const std::string& term) {
+        const Condition filled = fillCondition(term, event, world.setup());
+        return filled && filled->holds(facts);
     });
 }
 
@@ -83,7 +92,7 @@ std::optional<std::string> Situation::valueOf(std::string_view pattern,
     const auto fact = fillCondition(pattern, event, world.setup(), script::Asking::forValue);
     if (!fact) return std::nullopt;
     const Value value =
-        fact->value([&](const Glob& glob, const FactSink& sink) { visitFacts(world, glob, sink); });
+        fact->value(std::bind_front(&Situation::visitFacts, this, std::cref(world)));
     return value.isNone() || value.text().empty() ? std::nullopt : std::optional(value.text());
 }
 
@@ -96,10 +105,16 @@ bool Situation::showsFacts() const {
 
 std::string Situation::fill(const std::vector<lesson::Reference>& templates,
                             const AnyWorld& world) const {
-    for (const lesson::Reference& pattern : templates)
-        if (std::string text = fillWithFacts(pattern.name, *this, world); !text.empty())
-            return text;
-    return {};
+    if (templates.empty()) return {};
+    EventFields fields = labeledFields(event, world.setup());
+    fields.insert(fields.begin(), measured.begin(), measured.end());
+    return fillFirstTemplate(templates, fields, std::string::npos, [&](std::string_view fact) {
+        const bool isPercent = fact.ends_with('%');
+        if (isPercent) fact.remove_suffix(1);
+        std::optional<std::string> value = valueOf(fact, world);
+        if (value) value = factInSentence(*value, isPercent, world.setup());
+        return value;
+    });
 }
 
 drawing::Ink Situation::ink() const {

@@ -8,11 +8,6 @@
 namespace lockstep::session {
 namespace {
 
-bool listsName(const std::vector<lesson::Reference>& list, std::string_view name) {
-    return std::any_of(list.begin(), list.end(),
-                       [&](const lesson::Reference& one) { return one.name == name; });
-}
-
 std::string subjectIn(const lesson::Sandbox::Situation& spec, const Event& event,
                       const Setup& setup) {
     const Field* field = spec.subjectField.empty() ? nullptr : event.find(spec.subjectField);

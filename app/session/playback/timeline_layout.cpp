@@ -2,7 +2,6 @@
 #include "session/playback/timeline_layout.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace lockstep::session {
 namespace {
@@ -55,16 +54,11 @@ double estimateLabelWidth(const std::string& label) {
 std::vector<TimelineMilestone> placeDiamonds(const std::vector<TimelineMilestone>& candidates,
                                              double width) {
     std::vector<TrackItem> row;
-    for (int rank = 0; rank <= minorMilestoneRank; ++rank) {
+    for (int rank = 0; rank <= lastMilestoneRank; ++rank) {
         for (std::size_t i = 0; i < candidates.size(); ++i) {
-            if (candidates[i].rank != rank) continue;
             const double x = candidates[i].x;
-            const auto isClose = [x](const TrackItem& other) {
-                return std::abs(other.left - x) < 3 * diamondPitch;
-            };
-            if (rank == minorMilestoneRank && std::any_of(row.begin(), row.end(), isClose))
-                continue;
-            addIfRoom(row, {i, x, x, std::min(width, x + 2 * diamondPitch), diamondPitch});
+            if (candidates[i].rank == rank)
+                addIfRoom(row, {i, x, x, std::min(width, x + 2 * diamondPitch), diamondPitch});
         }
     }
     spreadRow(row);
@@ -81,7 +75,7 @@ void placeLabels(std::vector<TimelineMilestone>& milestones, double width) {
     constexpr double gap = 12;
     constexpr double inset = 1;
     std::vector<TrackItem> row;
-    for (int rank = 0; rank <= minorMilestoneRank; ++rank) {
+    for (int rank = 0; rank <= lastMilestoneRank; ++rank) {
         for (std::size_t i = 0; i < milestones.size(); ++i) {
             const TimelineMilestone& milestone = milestones[i];
             if (milestone.rank != rank || milestone.label.empty()) continue;

@@ -13,14 +13,14 @@ namespace lockstep::session {
 
 inline constexpr double diamondPitch = 15;
 inline constexpr double labelOverhang = 16;  // past each end of the track
-inline constexpr int minorMilestoneRank = 6;
+inline constexpr int lastMilestoneRank = 2;
 
 // A diamond, which is solid once the run has reached its step.
 struct TimelineMilestone {
     Step step = 0;
     double x = 0;
     drawing::Ink ink;
-    int rank = 0;  // from 0, which gets its room first, to minorMilestoneRank
+    int rank = 0;  // from 0, which gets its room first, to lastMilestoneRank
     bool isViolation = false;
     std::string label = {};  // empty if there is no room
     double labelLeft = 0;

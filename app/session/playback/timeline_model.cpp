@@ -9,8 +9,10 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "kernel/short_text.h"
+#include "session/lesson/hidden_flaws.h"
 #include "session/playback/cue_table.h"
 #include "session/playback/milestone_text.h"
+#include "session/run/run_queries.h"
 #include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {
@@ -161,7 +163,7 @@ void TimelineModel::placeMilestones(Step first, Step end, const LabelWidth& meas
         all.back().isViolation = isViolation;
         all.back().ink = cue.ink == drawing::Ink::text ? drawing::Ink::accent : cue.ink;
         all.back().rank = isViolation || step == here        ? 0
-                          : cue.source == Cue::Source::event ? 2
+                          : cue.source == Cue::Source::event ? lastMilestoneRank
                                                              : 1;
         if (step > here && !showsWholeRun_) continue;
         if (!cue.label.empty()) {
@@ -169,7 +171,7 @@ void TimelineModel::placeMilestones(Step first, Step end, const LabelWidth& meas
         } else if (const Event* event = milestoneEvent(eventsOf(step));
                    event && !labels.contains(step)) {
             labels[step] =
-                milestoneText(*event, timeline().setup(), simulation_.sandbox.content()).label;
+                milestoneLabel(*event, timeline().setup(), simulation_.sandbox.content());
         }
     }
     // A step can have two cues.

@@ -4,7 +4,8 @@
 #include <algorithm>
 
 #include "base/message.h"
-#include "session/playback/narration.h"
+#include "kernel/step_words.h"
+#include "session/lesson/hidden_flaws.h"
 #include "session/sandbox/sandbox_rules.h"
 #include "session/sandbox/sandbox_visibility.h"
 

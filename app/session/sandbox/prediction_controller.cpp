@@ -2,7 +2,7 @@
 #include "session/sandbox/prediction_controller.h"
 
 #include "base/message.h"
-#include "session/playback/narration.h"
+#include "session/playback/cue_words.h"
 
 namespace lockstep::session {
 
@@ -138,10 +138,10 @@ PredictionText PredictionController::text() const {
         const lesson::NextChoice& taken = question_->choices[*given_];
         shown.verdict = taken.right ? "✓ Correct." : "✕ " + taken.feedback;
     }
-    // Outside a presentation, the narration may already give the reason.
+    // Outside a presentation, the cue may already give the reason.
     const std::string& reason = question_->choices[question_->right()].feedback;
     if (simulation_.flow.isPresenting() ||
-        reason != narrate(simulation_.run.timeline().moment()).why)
+        reason != cueOfMoment(simulation_.run.timeline().moment()).reason)
         shown.explanation = reason;
     shown.button = "Continue";
     return shown;

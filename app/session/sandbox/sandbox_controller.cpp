@@ -11,7 +11,7 @@
 #include "kernel/parts.h"
 #include "session/diagram/node_edits.h"
 #include "session/diagram/own_settings.h"
-#include "session/playback/narration.h"
+#include "session/lesson/hidden_flaws.h"
 #include "session/run/run_editor.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/sandbox/sandbox_visibility.h"

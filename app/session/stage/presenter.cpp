@@ -7,8 +7,8 @@
 
 #include "figures/picture.h"
 #include "session/diagram/diagram_scene.h"
+#include "session/lesson/resting_instant.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/resting_instant.h"
 #include "session/run/simulation.h"
 #include "session/stage/lesson_view.h"
 #include "session/stage/second_lane.h"

@@ -8,6 +8,7 @@
 #include "exercises/checking.h"
 #include "figures/view.h"
 #include "lesson/results.h"
+#include "session/playback/cue_words.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/trial/drawn_contrast.h"
 
@@ -242,14 +243,13 @@ bool ComparisonRun::isMoving(const Playback& playback) {
     return playback.isAnimating() && !playback.reducesMotion();
 }
 
-Narration ComparisonRun::caption(std::size_t side, const Playback& playback) const {
+Cue ComparisonRun::caption(std::size_t side, const Playback& playback) const {
     const Timeline& run = *sides_[side].trial.run;
     if (isMoving(playback)) return {};
+    // The usual cue may invite an action, which these diagrams do not accept.
+    if (run.step() == 0) return {.sentence = "This is the initial state."};
     // The difference below both diagrams reports a violation.
-    Narration told = narrate(run.moment(), Citations::omit);
-    // At the start, it would invite clicks that these diagrams do not accept.
-    if (run.step() == 0) told.why.clear();
-    return told;
+    return cueOfMoment(run.moment());
 }
 
 ComparisonRun::Difference ComparisonRun::difference() const {

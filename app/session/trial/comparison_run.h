@@ -14,7 +14,7 @@
 #include "lesson/side_by_side.h"
 #include "lesson/trial.h"
 #include "session/lesson/lesson_flow.h"
-#include "session/playback/narration.h"
+#include "session/playback/cue.h"
 #include "session/playback/playback.h"
 #include "session/trial/contrast_text.h"
 
@@ -73,7 +73,7 @@ public:
     // Whether a side's diagram has yet to show the end of its step.
     static bool isMoving(const Playback& playback);
     // What a side's diagram shows at this instant.
-    Narration caption(std::size_t side, const Playback& playback) const;
+    Cue caption(std::size_t side, const Playback& playback) const;
     // At the steps where both timelines are now, so show it only once neither side is moving.
     Difference difference() const;
     // What to say if the facts agree. A diagram can show more than its facts, such as a log.

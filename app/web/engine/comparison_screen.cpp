@@ -21,7 +21,7 @@ bool ComparisonScreen::isMoving() const {
 }
 
 std::string ComparisonScreen::caption(std::size_t side) const {
-    return runs_.caption(side, (side == 0 ? left_ : right_).playback).what;
+    return runs_.caption(side, (side == 0 ? left_ : right_).playback).plainSentence();
 }
 
 void ComparisonScreen::show(std::size_t frame) {

@@ -10,10 +10,10 @@
 #include "lesson/link_ids.h"
 #include "script/recording.h"
 #include "session/diagram/item_menu.h"
-#include "session/playback/narration.h"
 #include "session/presentation/presentation_actions.h"
 #include "session/run/autosave.h"
 #include "session/run/mend.h"
+#include "session/run/run_queries.h"
 #include "session/sandbox/compact_settings.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "session/sandbox/user_invariants.h"
@@ -31,6 +31,20 @@ std::string newRunId() {
     static int count = 0;
     const auto time = std::chrono::steady_clock::now().time_since_epoch().count();
     return std::to_string(time) + '/' + std::to_string(++count);
+}
+
+// "All 6 invariants hold", for a step at which none is violated.
+std::string describeInvariants(const Timeline& timeline) {
+    const std::size_t all = timeline.invariants().size();
+    std::size_t applying = 0;
+    for (std::size_t i = 0; i < all; ++i)
+        if (!timeline.whyNotMade(i)) ++applying;
+    if (applying == 0) return "No invariants apply";
+    if (applying == 1) return "1 invariant holds";
+    if (applying == 2 && all == 2) return "Both invariants hold";
+    return text::message(
+        applying == all ? "All {count} invariants hold" : "{count} invariants hold",
+        {{"count", applying}});
 }
 
 }  // namespace
@@ -329,7 +343,7 @@ msg::SandboxStatus SandboxScreen::statusView() const {
     }
     const Timeline& timeline = stage_.timeline();
     if (timeline.brokenSoFar() == 0)
-        return {.text = session::describeInvariants(timeline), .isViolated = false};
+        return {.text = describeInvariants(timeline), .isViolated = false};
     const Break first = session::firstViolation(timeline).value();
     const char* title = timeline.invariants()[static_cast<std::size_t>(first.invariant)].title;
     return {.text = text::message("“{invariant}” is violated", {{"invariant", title}}),

@@ -10,7 +10,7 @@
 #include "drawing/shapes.h"
 #include "kernel/short_text.h"
 #include "session/commands/commands.h"
-#include "session/playback/narration.h"
+#include "session/run/run_queries.h"
 #include "svg/animated_mark.h"
 
 namespace lockstep::web {

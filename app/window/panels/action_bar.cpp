@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "nodes/program.h"
-#include "session/playback/narration.h"
+#include "session/lesson/hidden_flaws.h"
 #include "session/sandbox/sandbox_visibility.h"
 #include "window/forms/form_view.h"
 #include "window/panels/explore_page.h"

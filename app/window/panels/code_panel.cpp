@@ -10,7 +10,8 @@
 #include <QTextDocumentFragment>
 #include <algorithm>
 
-#include "session/playback/narration.h"
+#include "kernel/step_words.h"
+#include "session/lesson/hidden_flaws.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -120,7 +121,7 @@ void CodePanel::refresh() {
 
 void CodePanel::showRulesOfStep() {
     const Moment moment = session_.timeline().moment();
-    const Event* main = session::mainEvent(*moment.events);
+    const Event* main = mainEvent(*moment.events);
     std::vector<const Event*> events;
     if (main) events.push_back(main);
     for (const Event& event : *moment.events) {

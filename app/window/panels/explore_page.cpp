@@ -3,7 +3,7 @@
 
 #include <QGridLayout>
 
-#include "session/playback/narration.h"
+#include "session/lesson/hidden_flaws.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/sandbox/violation_search.h"
 #include "window/widgets/roles.h"

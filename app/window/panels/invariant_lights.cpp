@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "nodes/program.h"
-#include "session/playback/narration.h"
 #include "session/run/mend.h"
+#include "session/run/run_queries.h"
 #include "window/widgets/icons.h"
 #include "window/widgets/menu_button.h"
 #include "window/widgets/plain_text.h"

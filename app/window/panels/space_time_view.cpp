@@ -8,7 +8,7 @@
 #include "drawing/motion.h"
 #include "drawing/transform.h"
 #include "figures/picture.h"
-#include "session/playback/narration.h"
+#include "session/lesson/hidden_flaws.h"
 #include "window/forms/form_view.h"
 #include "window/stage_menu.h"
 #include "window/stage_view.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/playback/resting_instant.h"
+#include "session/lesson/resting_instant.h"
 
 #include "figures/spotlight.h"
 
