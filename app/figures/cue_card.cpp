@@ -366,7 +366,8 @@ Rect placeCueCard(const Figure& figure, const CueCard& card, drawing::Time time)
          {idealWidth, 210.0, 240.0, 300.0, 340.0, 170.0, 140.0, 400.0, 480.0, 640.0, area.width}) {
         const double cost = 12 * std::abs(std::log(width / idealWidth)) * (width < 200 ? 4 : 2);
         if (cost < search.lowestCost())
-            search.tryShape(CardLayout(card, words, size, std::min(width, area.width)).size(), cost);
+            search.tryShape(CardLayout(card, words, size, std::min(width, area.width)).size(),
+                            cost);
     }
     return search.best();
 }

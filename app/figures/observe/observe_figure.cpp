@@ -5,7 +5,6 @@
 #include "figures/kit/still_panel.h"
 #include "figures/kit/value_table.h"
 #include "figures/observe/scene.h"
-#include "kernel/timeline.h"
 
 namespace lockstep::figures::observe {
 namespace {
@@ -72,16 +71,13 @@ std::vector<Panel> recordedPanels(const Step& step, shop::RequestNumber request,
 std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber request, Panel trace,
                                    const ViewState& view) {
     const auto& world = moment.after->as<shop::World>();
-    const auto hasAlerts = [](const shop::World& one) {
-        return one.alerting != shop::AlertSettings{} || one.score.incidents > 0;
-    };
-    // A live run keeps the subject that it began with, so that no action moves the services.
-    const auto& subject =
-        view.needs.spareRoom && moment.history ? moment.history->start().as<shop::World>() : world;
-    const bool aboutAlerts = hasAlerts(subject);
-    const bool aboutBuckets = !aboutAlerts && subject.settings.buckets != Symbol::none;
+    // A test of the alert does not change a live run's subject, which would move the services.
+    const bool hasScore = world.score.incidents > 0;
+    const bool aboutAlerts =
+        world.alerting != shop::AlertSettings{} || (hasScore && !view.needs.spareRoom);
+    const bool aboutBuckets = !aboutAlerts && world.settings.buckets != Symbol::none;
     const bool aboutTrace = !aboutAlerts && !aboutBuckets;
-    const bool aboutClocks = aboutTrace && shop::hasClockOffset(subject);
+    const bool aboutClocks = aboutTrace && shop::hasClockOffset(world);
     const auto essentialIf = [](bool is) {
         return is ? PanelKind::essential : PanelKind::optional;
     };
@@ -131,7 +127,7 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
                                {{Dock::bottom, {340, 18}}},
                                drawWith(addFaults, std::cref(world)),
                                PanelKind::optional}};
-    if (!aboutAlerts && hasAlerts(world)) panels.push_back(score);
+    if (!aboutAlerts && hasScore) panels.push_back(score);
     return panels;
 }
 
