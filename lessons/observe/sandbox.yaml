@@ -403,6 +403,7 @@ answers:
     tone: trouble
     say: The {server} service crashes, so calls to it cannot succeed.
     why: A request fails if its response has to wait for that service.
+    at: ["{server}", users, trace]
   - after: [dial.turned, network.partitioned, network.cut, network.healed, server.restarted]
     if: dial.arrivals != none and event.dial != offset and event.dial != propagation
     wait-ms: 5000

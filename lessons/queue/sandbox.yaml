@@ -347,6 +347,7 @@ situations:
     if: event.message = 1 and receives.1 = 1 and message-state.1 = done and dial.acknowledge = after and flaws = none
     label: First ack
     say: "{consumer} sends an ack, so the queue deletes message 1."
+    at: [queue, "{consumer}"]
     why: An ack (acknowledgment) means “done”. If none came in time, the queue would hand the message out again.
   - id: steady
     after: queue.done

@@ -162,10 +162,10 @@ StateValue viewVotesCell(const bft::World& world, const bft::Replica& replica) {
     return cell;
 }
 
-Table viewsTable(const bft::World& world, const ViewState& view) {
+Table viewsTable(const bft::World& world) {
     Table table{"VIEW CHANGES", {{"view"}, {"votes"}, {"certificates"}, {"proposals"}}};
     table.minCellWidth = 32;
-    const double listWidth = view.needs.spareRoom ? 120 : 92;
+    constexpr double listWidth = 92;
     table.columns[0].minWidth = StateValue{"down"}.width();
     table.columns[2].minWidth = table.columns[3].minWidth = listWidth;
     for (const ServerId id : world.nodes()) {
@@ -201,8 +201,10 @@ std::vector<Panel> tablePanels(const Moment& moment, const Extent& extent, const
         return {tablePanel("values", valuesTable(world, extent), view, PanelKind::table)};
     // The view changes take the place of the replies, whose results are also on the client's card.
     const bool hasViews = extent.view > 0 || view.needs.spareRoom;
-    return {tablePanel("log", logTable(moment, extent), view, PanelKind::table),
-            tablePanel("views", viewsTable(world, view), view,
+    Table log = logTable(moment, extent);
+    if (view.needs.spareRoom && world.nodeCount() <= 4) log.minRows = 2 * world.nodeCount();
+    return {tablePanel("log", std::move(log), view, PanelKind::table),
+            tablePanel("views", viewsTable(world), view,
                        hasViews ? PanelKind::table : PanelKind::extra),
             tablePanel("replies", repliesTable(world, extent), view,
                        hasViews ? PanelKind::extra : PanelKind::table),

@@ -436,10 +436,9 @@ private:
 
 Panel binsPanel(const Scene& scene, const char* name, BinsKind kind) {
     const Sizes& sizes = scene.sizes;
-    const double slots = std::max(slotsFor(scene, 0) + (scene.view.needs.still ? 0.5 : 0),
-                                  scene.view.reserved.empty() || scene.view.needs.still
-                                      ? 0
-                                      : std::min<double>(sizes.serversEver, maxBins));
+    const double slots =
+        std::max(slotsFor(scene, 0) + (scene.view.needs.still ? 0.5 : 0),
+                 knowsLaterServers(scene) ? std::min<double>(sizes.serversEver, maxBins) : 0);
     const double digits =
         textWidth(text::grouped(static_cast<std::uint64_t>(sizes.keys)), size::small);
     const double pitch =

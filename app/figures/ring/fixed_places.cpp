@@ -10,7 +10,7 @@ namespace lockstep::figures::ring {
 namespace {
 
 bool keepsPlaces(const Scene& scene) {
-    return !scene.view.reserved.empty() && !scene.view.needs.still && !scene.view.needs.blanks &&
+    return knowsLaterServers(scene) && !scene.view.needs.blanks &&
            scene.sizes.serversEver <= maxBins;
 }
 

@@ -186,6 +186,10 @@ double rankInBin(const Scene& scene, const Summary::Bin& bin, protocol::KeyIndex
 bool isLaidOutByHand(const protocol::Placement& placement);
 // Whether each point shows its position, as in a textbook exercise.
 bool showsPositions(const Scene& scene);
+// Whether every server that will come can have its place already. The user may add any number.
+inline bool knowsLaterServers(const Scene& scene) {
+    return !scene.view.reserved.empty() && !scene.view.needs.still && !scene.view.needs.addButton;
+}
 // With this many keys or more, the points have no positions beside them.
 double keysThatHidePositions(const Scene& scene);
 
