@@ -585,7 +585,7 @@ situations:
     label:
       - "{server} falls behind"
       - Queue grows
-    say: Server {server}'s queue is growing, because requests have lately arrived faster than it has finished them.
+    say: Server {server}'s queue has grown, because requests arrived faster than it could finish them.
     why: A request waits until a worker is free, so a longer queue means higher latency.
   - id: backlog
     after: balance.queued

@@ -668,7 +668,7 @@ answers:
     at: [gate, reason]
   - after: breaker.call_succeeded
     if: dial.breaker = on and dial.throttle = none and dial.scope = service and dial.callers = 1 and state = closed and dial.trip contains consecutive and failures = 0
-    say: Call {call} succeeds, so the breaker is closed, with no failures counted against the dependency.
+    say: Call {call} succeeds, so the count of failures in a row is 0.
     why: This breaker counts failures in a row, and one success resets the count.
     at: [gate, reason]
   - after: breaker.call_refused

@@ -486,7 +486,7 @@ situations:
     after: paxos.issued
     follows: phase-1
     if: count(*.accepted != none) = 0 and dial.quorum1 = majority and flaws = none
-    while: "{proposer}.phase = accepting and {proposer}.ballot = 1.P1 and chosen = none"
+    while: "{proposer}.phase = accepting and {proposer}.ballot = 1.P1 and count(*.accepted != none) = 0"
     label: Phase 2
     say: "Phase 2: {proposer} asks the acceptors to accept {value}."
     why: A majority, or quorum, has promised. None of them reported an earlier value, so {proposer} may use its own.
@@ -557,7 +557,7 @@ answers:
     why: Acceptors save what they accept to disk, and every later quorum includes one that accepted <chosen>.
   - after: server.crashed
     if: flaws = none
-    say: "{server} crashes. Paxos can continue as long as a proposer can reach a quorum of acceptors."
+    say: "{server} crashes. Each phase needs a quorum of acceptors, so Paxos stalls if too few are left."
     why: No phase waits for a particular server, and any proposer can start a new ballot.
   - after: server.restarted
     if: flaws = none and {server}.promised != none

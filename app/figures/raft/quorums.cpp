@@ -63,6 +63,13 @@ void noteEvent(const Event& event, Step step, lockstep::Time time, const protoco
     recent.decision->configuration = hasDecided ? earlier : after.server(event.where).configuration;
 }
 
+std::string briefEntryName(const protocol::World& world, const protocol::Log& log,
+                           protocol::Index index) {
+    constexpr std::size_t maxLength = 6;
+    const std::string command = log.stores(index) ? commandWords(world, log[index]) : "";
+    return command.empty() || command.size() > maxLength ? '#' + std::to_string(index) : command;
+}
+
 class QuorumReader {
 public:
     explicit QuorumReader(const Moment& moment)
@@ -188,7 +195,10 @@ private:
         const std::string many = isCopies ? "copies" : one + std::string("s");
         const Phrase index = revealing(logFact, std::to_string(decision.index), "?");
         quorum.description = isCopies ? "Entry " + index + " of " + name : Phrase(name);
-        // The tally is beside its owner, so it needs no name.
+        // The tally is beside its owner, so it names only an entry that is not the newest.
+        Phrase entry;
+        if (isCopies && *verdict == '\0' && decision.index < server.log.lastIndex())
+            entry = revealing(logFact, briefEntryName(world_, server.log, decision.index) + ": ");
         const auto addCount = [&](ServerSet voters, const std::string& which) {
             if (voters.empty()) return;
             const int count = (decision.members & voters).size();
@@ -199,7 +209,7 @@ private:
                     hasVerdict ? counted + verdict : towardGoal(counted, needed).text;
                 return which + revealing(votesFact, text, many);
             };
-            const Phrase text = wording(text::count(count, one, many));
+            const Phrase text = entry + wording(text::count(count, one, many));
             quorum.description += (quorum.counts.empty() ? ": " : "; ") + text;
             quorum.counts.push_back(
                 {nodesOf(voters), needed, text, wording(std::to_string(count))});

@@ -87,6 +87,10 @@ Cue CueTable::here(Time time, bool isStepping) {
         return cue;
     const SituationPointer situation = situationAt(step);
     if (!situation || !situation->holds(timeline_.world())) return cue;
+    // A situation that only describes activity is over once nothing is due.
+    if (situation->ink() == drawing::Ink::accent && situation->step < step &&
+        !timeline_.world().next())
+        return cue;
     Cue told = cueOfSituation(situation, timeline_.world());
     std::tie(told.branch, told.step, told.time) = std::tie(cue.branch, cue.step, cue.time);
     return told.sentence.empty() ? cue : told;
