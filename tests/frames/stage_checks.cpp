@@ -153,6 +153,7 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
         nodes[mark.id.key()] = {mark.place.x, mark.place.y, shape.width, shape.height};
     }
     const auto before = std::exchange(nodes_, nodes);
+    if (before.empty()) return;
     const auto nameOf = [](const auto& node) { return node.first; };
     const auto takesNewRole = [&](const Event& event) {
         const auto hasMoved = [&](ServerId id) {
