@@ -54,7 +54,7 @@ target_sources(lockstep_figures_tables PRIVATE kit/server_graph.cpp
   kit/tier_graph_editor.cpp kit/tier_graph_layout.cpp kit/tier_graph_nodes.cpp kit/tier_graph_still.cpp
   kit/tier_graph_traffic.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/token_flow.cpp kit/token_look.cpp
-  kit/token_occupancy.cpp)
+  kit/token_occupancy.cpp kit/slider.cpp)
 target_sources(lockstep_figures_tables PRIVATE kit/station_graph.cpp kit/station_layout.cpp
     kit/station_tokens.cpp)
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)

@@ -253,6 +253,18 @@ TEST_F(Bar, NextNamesTheOfferedActionAndThenTheNextScenario) {
     EXPECT_EQ(sentence(), "Nobody leads yet.");
 }
 
+TEST_F(Bar, TheLastScenarioLeadsToTheCourse) {
+    std::vector<std::string> requested;
+    simulation.diagram.courseRequested.subscribe(
+        [&](const std::string& id) { requested.push_back(id); });
+    openScenario(1);
+    for (int i = 0; i < 3; ++i)
+        next();
+    EXPECT_EQ(bar().nextLabel, "Next: the course");
+    next();
+    EXPECT_THAT(requested, ElementsAre("raft"));
+}
+
 TEST_F(Bar, ProgressNeverGoesBackWhileAScenarioPlays) {
     for (const std::size_t scenario : {0U, 1U}) {
         openScenario(scenario);

@@ -31,16 +31,17 @@ std::vector<Cue> cuesInProgress(const Simulation& simulation) {
     return {found.begin(), found.end()};
 }
 
-// Null unless the callout has a scenario's last sentence, and another scenario follows.
-const lesson::Sandbox::Example* followingScenario(const Simulation& simulation) {
+// On a scenario's last sentence, the index of the one that follows. After the last one, that is the
+// number of scenarios, and Next opens the topic's course, except on a projector.
+std::optional<std::size_t> followingScenario(const Simulation& simulation) {
     const Cue* cue = simulation.playback.cue();
     const std::optional<std::size_t> index = simulation.sandbox.scenario();
-    const auto& scenarios = simulation.sandbox.content().scenarios;
     const bool isAtEnd = cue && cue->source == Cue::Source::note &&
                          cue->noteIndex + 1 == simulation.run.cues().notes().size();
-    return isAtEnd && index && *index + 1 < scenarios.size() && simulation.sandbox.followsScenario()
-               ? &scenarios[*index + 1]
-               : nullptr;
+    if (!isAtEnd || !index || !simulation.sandbox.followsScenario()) return std::nullopt;
+    const bool isLast = *index + 1 == simulation.sandbox.content().scenarios.size();
+    if (isLast && !simulation.presenter.hasLinks) return std::nullopt;
+    return *index + 1;
 }
 
 }  // namespace
@@ -56,8 +57,13 @@ StageBar stageBar(const Simulation& simulation) {
     const Cue* cue = playback.cue();
     StageBar bar{timeline.topic().info().title, runTitle(simulation), "Next"};
     if (cue && !cue->options.offer.empty()) bar.nextLabel = cue->options.offer;
-    const lesson::Sandbox::Example* following = followingScenario(simulation);
-    if (following) bar.nextLabel = text::message("Next: {name}", {{"name", following->name}});
+    const std::optional<std::size_t> following = followingScenario(simulation);
+    if (following) {
+        const auto& scenarios = simulation.sandbox.content().scenarios;
+        bar.nextLabel = *following < scenarios.size()
+                            ? text::message("Next: {name}", {{"name", scenarios[*following].name}})
+                            : "Next: the course";
+    }
     bar.isPlaying = playback.mode() == Playback::Mode::playing;
 
     const std::vector<Cue> cues = cuesInProgress(simulation);
@@ -78,8 +84,11 @@ StageBar stageBar(const Simulation& simulation) {
 }
 
 void goOn(Simulation& simulation) {
-    if (!followingScenario(simulation)) return simulation.playback.next();
-    simulation.run.tell(simulation.sandbox.openScenario(*simulation.sandbox.scenario() + 1));
+    const std::optional<std::size_t> following = followingScenario(simulation);
+    if (!following) return simulation.playback.next();
+    if (*following < simulation.sandbox.content().scenarios.size())
+        return simulation.run.tell(simulation.sandbox.openScenario(*following));
+    simulation.diagram.respond({.course = simulation.run.timeline().topic().info().id});
 }
 
 void goToCue(Simulation& simulation, std::size_t index) {
