@@ -22,9 +22,9 @@ scenarios:
       run until messages != none
       run 6 ms
       note "This ring is an **election timer**. The leader's **heartbeats** refill it. Now click the leader to crash it." at S2 while "leaders = S1" offer "Crash the leader" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
-      run 50 ms
+      run 76 ms
       crash S1
-      run 148 ms
+      run 122 ms
       expect count(S*.role = follower) = 4
       note "Without heartbeats, the timers run down. They are random, so usually one runs out first." at S4 why "With equal timers, all four servers would compete at once, and none would get enough votes."
       run until count(S*.role = candidate) = 1
@@ -41,7 +41,7 @@ scenarios:
       settle
       partition S4 | S1 S2 S3 S5
       run until messages != none
-      run 6 ms
+      run 16 ms
       note "S4 keeps sending heartbeats, but they never get past the cut. To the others, it looks like a crash." at S4 why "S4 hears nothing either, so it cannot learn what the others decide."
       run until count(S*.role = leader) = 2
       run 6 ms
@@ -56,6 +56,80 @@ scenarios:
       run until S4.log = S2.log
       expect S4.role = follower and S4.term = 3
       note "Reconnected, S4 sees a higher term and steps down. Its unconfirmed write is replaced." at S4 try "make a tied vote" "timeout S3" "timeout S5" why "No client was told that x=2 succeeded, so no confirmed write is lost."
+  - name: Split vote
+    id: split-vote
+    description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
+    actions: [timeout, crash, partition]
+    settings: [servers, election-timeout, loss]
+    panels: [cluster]
+    rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
+    script: |
+      topic raft
+      servers 5
+      seed 2
+      timeout S5
+      settle
+      crash S5
+      note "The leader, S5, is down. What if two followers time out at the same moment?" at S5 offer "Time out S1 and S2" why "A candidate needs three of the five votes, and only four servers are left to vote."
+      timeout S1
+      timeout S2
+      run 4 ms
+      expect S1.role = candidate and S2.role = candidate and S1.term = 2 and S2.term = 2
+      note "S1 and S2 both start term 2. Each votes for itself, and needs two more votes." at S2 why "Neither has heard from the other yet, so neither knows that it has a rival."
+      run until S3.term = 2 and S4.term = 2
+      expect count(S*.voted = S1) = 2 and count(S*.voted = S2) = 2
+      note "S3 and S4 each vote for the first request that arrives, and they hear from different candidates." at S3 why "A server votes only once in a term, so it must refuse the second request."
+      settle
+      expect leaders = none
+      note "Two votes each, and nobody has a majority. This is a **split vote**, so term 2 will have no leader." at S1 why "A tie is safe. It only costs time, because the cluster accepts no writes without a leader."
+      run until count(S*.term = 3) = 1
+      run 4 ms
+      expect S2.term = 3 and count(S*.term = 3) = 1
+      note "Every server has picked a new random timeout. This time S2's runs out first, so it starts term 3 alone." at S2 why "With equal timeouts, the same two candidates could tie again in every term."
+      run until leaders != none
+      expect leaders = S2 and count(S*.term = 3) = 4
+      note "S2 wins. **Randomized timeouts** do not prevent ties, but they make a second tie unlikely." at S2 try "crash this leader too" "crash S2" why "The range of timeouts is much longer than a message takes, so one candidate usually gets a head start."
+  - name: A stale candidate
+    id: a-stale-candidate
+    description: A server that missed a committed write asks for votes, and the servers that store the write refuse.
+    actions: [request, crash, timeout]
+    settings: [servers, election-timeout, loss]
+    panels: [cluster]
+    rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
+    script: |
+      topic raft
+      servers 5
+      seed 2
+      latency 10..14 ms
+      timeout S1
+      settle
+      partition S1 S2 S3 | S4 S5
+      note "A write is committed once a majority stores it. Could a later leader come from the minority, and erase it?" at S5 offer "Write x=1" why "Followers copy their leader's log, so a leader that lacked the write would destroy it."
+      request S1 x=1
+      run until S1.commit = 1
+      expect count(S*.terms = 1) = 3
+      note "S1, S2 and S3 store x=1, so it is committed. S4 and S5 are cut off, and miss it." at S3 offer "Crash S1 and reconnect" why "The client has been told that x=1 succeeded, so it must never be lost."
+      crash S1
+      settle
+      heal
+      timeout S4
+      run 5 ms
+      expect S4.role = candidate and S4.terms = none
+      note "The leader crashes, and S4 times out first. Its log is empty, so as the leader it would erase x=1." at S4 why "S4 cannot know that its log is out of date, so nothing stops it from asking for votes."
+      run until S2.term = 2 and S3.term = 2
+      run 3 ms
+      expect S2.voted = none and S3.voted = none
+      note "S2 and S3 refuse, because their logs are more **up to date** than S4's." at S3 why "A vote request describes the candidate's last entry. A later term wins, and with equal terms, the longer log wins."
+      settle
+      expect leaders = none and count(S*.voted = S4) = 2
+      note "S4 gets only two votes. Any three voters would include one of the three servers that stored x=1." at S4 why "Two majorities of the same five servers always overlap."
+      run until leaders != none
+      expect leaders = S2 and S2.term = 3
+      note "S2 times out next, and wins. Only a server that has x=1 could: this is the **election restriction**." at S2 offer "Write y=2" why "Every leader has all the committed entries from the start, so it never needs to fetch any."
+      request S2 y=2
+      run until count(S*.commit = 2) = 4
+      expect S4.kv.x = 1 and S5.kv.x = 1
+      note "S2 copies x=1 to S4 and S5 along with the next write. The committed write has survived." at S4 try "restart the old leader" "restart S1" why "A follower accepts an entry only after all the entries before it."
   - name: First election
     id: first-election
     description: Five servers need exactly one leader to order their writes. The ring around each server is a random timer. The first to time out asks for votes, and it needs three.
@@ -67,12 +141,19 @@ scenarios:
       topic raft
       servers 5
       seed 23
-      note "Five servers need one **leader** to order their writes, but they have none. Each ring is a random **election timer**." at S3 why "A server whose timer runs out asks the others for votes. Random timers make it unlikely that two ask at once." auto
+      note "Five servers need one **leader** to order their writes, but they have none. Each ring is a random **election timer**." at S3 why "A server whose timer runs out asks the others for votes. Random timers make it unlikely that two ask at once."
       run until count(S*.role = candidate) >= 1
+      run 4 ms
+      expect S3.role = candidate
+      note "S3's timer runs out first. It becomes a **candidate** for term 1, votes for itself, and asks the others for votes." at S3 why "A term is a numbered period with at most one leader."
+      run until count(S*.voted = S3) = 4
+      expect leaders = none
+      note "Each server gives its one vote in term 1 to the first candidate that asks, and restarts its timer." at S1 why "Restarting the timer gives the candidate time to win before anyone else competes."
       run until leaders != none
-      run 60 ms
       expect leaders = S3 and S3.term = 1
-      note "S3 timed out first and won a **majority**. With one vote per server in each term, no rival could win." at S3 try "crash the leader" "crash S3" why "Any two majorities share a server, and that server votes only once in a term."
+      note "Three of five votes are a **majority**, so S3 becomes the leader. No rival could get three as well." at S3 why "Any two majorities share a server, and that server votes only once in a term."
+      run 56 ms
+      note "S3 now sends regular **heartbeats**. Each one refills a follower's timer, so nobody starts another election." at S3 try "crash the leader" "crash S3" why "Heartbeats come several times within the shortest election timeout, so a single lost one does no harm."
   - name: Leader crashes
     id: leader-crashes
     description: The heartbeats stop, so the followers time out and elect a new leader.
@@ -86,11 +167,18 @@ scenarios:
       seed 23
       run until leaders != none
       settle
-      note "Every write goes through the leader, S3. How can the cluster survive without it?" at S3 why "Followers cannot see a crash. They can only notice that the leader's heartbeats have stopped." auto
+      note "Every write goes through the leader, S3. How can the cluster survive without it?" at S3 offer "Crash S3" why "Followers cannot see a crash. They can only notice that the leader's heartbeats have stopped."
       crash S3
+      run 100 ms
+      expect leaders = none and count(S*.role = follower) = 4
+      note "Nobody tells the followers. Until one of their timers runs out, the cluster accepts no writes." at S1 why "A shorter timeout would end the outage sooner, but would mistake more slow leaders for crashed ones."
+      run until count(S*.role = candidate) >= 1
+      run 4 ms
+      expect S1.role = candidate and S1.term = 2
+      note "S1 has waited too long for a heartbeat, so it starts term 2 and asks for votes." at S1 why "The higher term tells every server that S3's leadership is over."
       run until leaders != none
-      expect count(S*.term = 2) = 4
-      note "S1 timed out first and won term 2, so the cluster accepts writes again. This is **failover**." at S1 try "restart the old leader" "restart S3" why "The four remaining servers are still a majority of five, so the election did not need S3."
+      expect leaders = S1 and count(S*.term = 2) = 4
+      note "S1 wins term 2, so the cluster accepts writes again. This is **failover**." at S1 try "restart the old leader" "restart S3" why "The four remaining servers are still a majority of five, so the election did not need S3."
   - name: Log replication
     id: log-replication
     description: The leader copies three commands to its followers and commits each one once a majority has stored it.
@@ -104,8 +192,15 @@ scenarios:
       seed 1
       timeout S1
       settle
-      note "A write stored on only one server could be lost in a crash. The leader, S1, must copy it to the others." at S1 why "A write is committed once a majority stores it. Every later leader is then sure to have it." auto
+      note "A write stored on only one server could be lost in a crash. The leader, S1, must copy it to the others." at S1 offer "Write x=1" why "A write is committed once a majority stores it. Every later leader is then sure to have it."
       request S1 x=1
+      run 4 ms
+      expect S1.commit = 0
+      note "S1 appends x=1 to its log, and sends it to every follower. The client gets no answer yet." at S1 why "With only one copy, a single crash could still lose the write."
+      run until S1.commit = 1
+      note "Two followers have acknowledged it. With S1's own copy, that is a majority, so x=1 is **committed**." at S1 why "The leader answers the client now, without waiting for the slowest followers."
+      run until count(S*.commit = 1) = 5
+      note "The followers learn of the commit from S1's next message, and apply x=1 too." at S2 offer "Write twice more" why "Every message from the leader carries its commit index."
       request S1 y=2
       request S1 x=3
       run until count(S*.commit = 3) = 5
@@ -124,38 +219,24 @@ scenarios:
       seed 1
       timeout S1
       settle
-      note "A **network partition** can separate a leader from most of its followers. Can both sides safely accept writes?" at S1 why "A leader that is cut off keeps running, and cannot tell whether the others have replaced it." auto
+      note "A **network partition** can separate a leader from most of its followers. Can both sides safely accept writes?" at S1 offer "Partition and write" why "A leader that is cut off keeps running, and cannot tell whether the others have replaced it."
       partition S1 S2 | S3 S4 S5
       request S1 x=3
+      settle
+      expect count(S*.terms = 1) = 2 and S1.commit = 0
+      note "S1 accepts x=3, but reaches only S2. Two copies are not a majority, so the write stays uncommitted." at S1 why "The client keeps waiting, and has not been told that x=3 succeeded."
       run until count(S*.role = leader) = 2
+      expect S5.role = leader and S5.term = 2
+      note "The other three hear no heartbeats, so they elect S5 in term 2. Now two servers believe that they lead." at S5 offer "Write to S5" why "Raft allows one leader per term, and these two have different terms."
       run 20 ms
       request S5 x=4
       run until S5.commit = 1
+      note "S5 reaches a majority, so it commits x=4. Only one side of a partition can ever do that." at S5 offer "Reconnect" why "Five servers cannot be split into two groups of three."
       run 20 ms
       heal
       run until same(S*.log)
-      expect S5.kv.x = 4
-      note "Only the majority side could commit, so x=4 survives. S1's write, x=3, was never confirmed and is discarded." at S1 try "write to an isolated leader" "partition S5 | S1 S2 S3 S4" "request S5 x=5" why "Only two of five servers stored x=3, so no client was told that it had succeeded."
-  - name: Split vote
-    id: split-vote
-    description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
-    actions: [timeout, crash, partition]
-    settings: [servers, election-timeout, loss]
-    panels: [cluster]
-    rules: [Server starts an election, Message has a higher term, Server receives RequestVote, Candidate receives a vote]
-    script: |
-      topic raft
-      servers 5
-      seed 2
-      timeout S5
-      settle
-      crash S5
-      note "The leader, S5, is down. What if two followers time out at the same moment?" at S5 why "A candidate needs three of the five votes, and only four servers are left to vote." auto
-      timeout S1
-      timeout S2
-      run until leaders != none
-      expect count(S*.term = 3) = 4
-      note "Term 2 had no winner. **Randomized timeouts** let S2 start term 3 alone, and it won." at S2 try "crash this leader too" "crash S2" why "Each server picks a new random timeout, so the same tie is unlikely to happen again."
+      expect S5.kv.x = 4 and S1.role = follower
+      note "S1 sees term 2 and steps down. Its write, x=3, was never confirmed, so x=4 safely replaces it." at S1 try "write to an isolated leader" "partition S5 | S1 S2 S3 S4" "request S5 x=5" why "Only two of five servers stored x=3, so no client was told that it had succeeded."
 actions:
   - verb: request
     label: Send a command

@@ -53,8 +53,8 @@ test('the chooser opens scenarios and topics', async ({ page }) => {
     await expectAccessible(page);
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/raft\/first-election$/);
-    await expect(page.getByTitle('Choose a topic or scenario')).toContainText('First election');
+    await expect(page).toHaveURL(/raft\/split-vote$/);
+    await expect(page.getByTitle('Choose a topic or scenario')).toContainText('Split vote');
     await page.getByTitle('Choose a topic or scenario').click();
     await button(page, /^Paxos/).click();
     await expect(page).toHaveTitle(/^Paxos/);
