@@ -1,63 +1,220 @@
 # How the sandbox presents Paxos. See app/session/sandbox/README.md for the format.
 scenarios:
-  - name: A chosen value is final
-    id: a-chosen-value-is-final
-    description: Three acceptors must agree on one value and never change it. Proposer P1 wants x. A moment later, its rival P2 will try to get y chosen instead.
-    actions: [propose, crash, {verb: partition, label: Partition}]
+  - name: Selling the last seat
+    id: selling-the-last-seat
+    description: Two servers try to sell the same seat. Each rule of Paxos repairs one way in which the sale can go wrong.
+    actions: [{verb: propose, label: Add a buyer, quick: yes, rotate: yes, arguments: Cy Dee Eve Fay}, crash, {verb: partition, label: Partition, quick: yes}]
     settings: [proposers, acceptors, backoff]
-    panels: [cluster]
-    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
+    panels: [board]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Acceptor receives a lower ballot, Proposer receives Reject(b)]
     script: |
       topic paxos
       learners 0
       seed 1
-      note "Three **acceptors** must agree on one value and never change it. But **proposer** P1 wants x, and P2 wants y." at P1 why "No server is in charge, so the rules alone must keep two proposers from both succeeding." auto
-      propose P1 x
+      latency 10 ms
+      send accept 1.P1=Ann A1
+      send accept 1.P2=Bob A2
+      note "Two servers try to sell the last seat. Three **acceptors** vote, so that one may crash. Two votes **choose** the buyer." at A2 hide ballot promise round why "One acceptor could decide alone, but its crash would stop the sale. Two of three is a majority."
       run until messages = none
-      propose P2 y
+      crash A3
+      expect chosen = none and A1.accepted = 1.P1=Ann and A2.accepted = 1.P2=Bob
+      note "If each acceptor may vote only once, a tie and one crash block the sale forever." at A3 why "Nobody can tell whether A3 voted before it crashed, or for whom, so nobody can declare a winner."
+      go 0
+      branch "Ballots alone"
+      send accept 1.P1=Ann A1
+      send accept 1.P1=Ann A2
       run until messages = none
-      expect chosen = x and P2.value = x
-      note "P2 wanted y, but it found x in phase 1, so both proposers agree on x." at P2 try "crash A3 and propose z" "crash A3" "propose P2 z" why "Any two majorities share an acceptor, so phase 1 always finds a value that is already chosen."
+      send accept 1.P2=Bob A2
+      send accept 1.P2=Bob A3
+      run until messages = none
+      expect chosen = Ann Bob
+      note "So number each attempt, or **ballot**, and let acceptors vote once in each. But now the seat is sold twice!" at A2 over show ballot why "Each ballot has two votes of its own. P2 never found out that Ann had already won."
+      go 0
+      branch "Asking first"
+      flaw accepts-below-promise on
+      send accept 1.P1=Ann A1
+      send accept 1.P1=Ann A2
+      run until messages = none
+      propose P2 Bob
+      drop prepare P2->A1
+      run 5 ms
+      expect chosen = Ann and P2.phase = preparing
+      note "First fix: a **proposer** begins by asking how the acceptors have voted. It waits for a majority to reply." at P2 over why "It cannot wait for all three, because one may have crashed. Here, the message to A1 is lost."
+      run until P2.phase = accepting
+      expect P2.value = Ann and P2.promises = A2 A3
+      note "A2 reports a vote for Ann. For all P2 knows, she has already won, so P2 must propose her too." at A2 why "P2 has not heard from A1. If A1 also voted for Ann, she has a majority."
+      drop accept P2->A1
+      run until messages = none
+      expect chosen = Ann and count(A*.accepted = 1.P2=Ann) = 2
+      note "Any two majorities overlap, here at A2. So P2 is sure to hear of a buyer who is already chosen." at A2 why "Two groups of two among three acceptors must share a member. Both ballots now choose the same buyer."
+      go 0
+      branch "A slow message"
+      flaw accepts-below-promise on
+      send accept 1.P1=Ann A1
+      send accept 1.P1=Ann A2
+      delay accept P1->A2 45 ms
+      run 20 ms
+      propose P2 Bob
+      drop prepare P2->A1
+      run 15 ms
+      expect chosen = none and A2.accepted = none and A2.promised = 1.P2
+      note "But what if P1's message to A2 is slow? P2 asks before it arrives, and hears of no votes." at A2 over why "A2 and A3 reply truthfully, so P2 will propose Bob. But their replies describe only the past."
+      run until P2.phase = accepting
+      drop accept P2->A1
+      run until messages = none
+      expect chosen = Bob Ann
+      note "Bob wins ballot 2. Then the slow message reaches A2, and the seat is sold twice again." at A2 why "A2 voted in ballot 1 after it had told P2 that it had no vote there."
+      go 0
+      branch "Promises"
+      send accept 1.P1=Ann A1
+      send accept 1.P1=Ann A2
+      delay accept P1->A2 25 ms
+      run 20 ms
+      propose P2 Bob
+      drop prepare P2->A1
+      run 16 ms
+      expect A2.accepted = none and A2.promised = 1.P2 and A3.promised = 1.P2
+      note "Second fix: each reply is also a **promise** never to vote in a lower ballot. Now A2 rejects Ann." at A2 over show promise why "A promise keeps the reply true. With two of its cells closed, ballot 1 can never get two votes."
+      run until P2.phase = accepting
+      drop accept P2->A1
+      crash A3
+      run until messages = none
+      expect chosen = none and A1.accepted = 1.P1=Ann and A2.accepted = 1.P2=Bob
+      note "Bob gets one vote, and A3 crashes. This is the tie that blocked the sale, but now P1 can retry." at A3 offer "Retry with P1" why "A proposer can always start a higher ballot. P1 owns the odd numbers, and P2 owns the even ones."
+      propose P1 Ann
+      run until P1.phase = accepting
+      expect P1.ballot = 2.P1 and P1.value = Bob
+      note "P1 hears both names. Had Ann won ballot 1, ballot 2 would say Ann. So P1 follows the **highest ballot**: Bob." at A2 why "For all P1 knows, A3 voted for Bob before it crashed. Ann cannot have won, or P2 would have heard of her."
+      run until messages = none
+      expect chosen = Bob and broken = none
+      note "One buyer, despite a tie and a crash. That is **consensus**, and this algorithm is **Paxos**." at A2 try "sell it twice" "propose P2 Cy" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
   - name: One proposer
     id: one-proposer
-    description: Three acceptors must agree on one value and never change it. Proposer P1 first checks for an earlier value, and then proposes x. Learner L1 hears the result.
+    description: One ballot from start to finish, with its four messages. A value is chosen before any server learns that it is.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
-    panels: [cluster]
+    panels: [board]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
     script: |
       topic paxos
       proposers 1
       seed 1
-      note "Three **acceptors** must agree on one value, even if one of them crashes. **Proposer** P1 wants that value to be x." at P1 why "A value is chosen once a majority accepts it. The learner, L1, only needs to find out the result." auto
-      propose P1 x
+      latency 10 ms
+      propose P1 Ann
+      run 5 ms
+      note "A ballot takes four kinds of messages. First, P1 sends **Prepare**, with its ballot number but no value." at P1 hide round why "P1 cannot know whether it is the first proposer, so it must ask before it proposes anything."
+      run 10 ms
+      expect count(A*.promised = 1.P1) = 3 and P1.promises = none
+      note "Each acceptor replies with a **Promise**, which includes its last vote. None has voted yet. This is **phase 1**." at A2 why "An acceptor stores only two things: the highest ballot that it has promised, and its last vote."
+      run 10 ms
+      expect P1.phase = accepting and chosen = none
+      note "A majority reported no votes, so P1 may propose its own value. It sends **Accept**, which begins **phase 2**." at P1 why "If any promise had reported a vote, P1 would have to propose the value with the highest ballot."
+      run until chosen = Ann
+      expect L1.learned = none and P1.accepts = none
+      note "With the second vote, Ann is **chosen**, and that can never change. But no server knows it yet." at A2 why "Each acceptor knows only its own vote. You can see the whole board, but no server can."
+      run 5 ms
+      expect L1.learned = none and count(A*.accepted = 1.P1=Ann) = 3
+      note "Each acceptor announces its vote with **Accepted**, both to P1 and to the **learner**, L1." at L1 why "A learner is any server that needs the result, such as the one that prints the ticket."
       run until messages = none
-      expect chosen = x
-      note "A majority accepted x. Every later majority overlaps that one, so x can never change." at A2 try "propose y" "propose P1 y" why "A later ballot must ask a majority first, and at least one of those acceptors will report x."
+      expect L1.learned = Ann and P1.phase = done
+      note "P1 and L1 have each heard from a majority, so they have now **learned** that Ann is chosen." at L1 try "propose Bob" "propose P1 Bob" why "Had those messages been lost, Ann would still be chosen. Another ballot would find her."
   - name: Dueling proposers
     id: dueling-proposers
-    description: Two proposers compete for the same acceptors. One is rejected, backs off, and then adopts the chosen value.
+    description: Two proposers keep closing each other's ballots, until a random delay lets one of them finish.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
-    panels: [cluster]
+    panels: [board]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Acceptor receives a lower ballot, Proposer receives Reject(b)]
     script: |
       topic paxos
-      backoff on
+      learners 0
+      immediate-retry on
       seed 3
-      note "P1 wants x, and P2 wants y. What if both ask the same acceptors at almost the same time?" at P2 why "Each attempt has a unique ballot number, so the acceptors can always tell which one has priority." auto
-      propose P1 x
-      run 12 ms
-      propose P2 y
-      run until P1.phase = done and P2.phase = done
-      expect chosen = y and P1.value = y
-      note "P1 lost the race and adopted y, so both proposers agree." at P1 try "propose z" "propose P2 z" why "When P1 retried, the promises reported y, and a proposer must use the reported value with the highest ballot."
+      latency 10 ms
+      propose P1 Ann
+      run 15 ms
+      expect count(A*.promised = 1.P1) = 3
+      note "Paxos never chooses two values, but does it always choose one? P1 is about to get its promises for ballot 1." at P1 hide round why "P1 still needs a second round trip to collect votes, and a rival can get in between."
+      run 4 ms
+      propose P2 Bob
+      run 14 ms
+      expect chosen = none and count(A*.promised = 1.P2) = 3 and count(A*.accepted = none) = 3
+      note "P2's Prepare arrives just before P1's Accept and closes ballot 1, so the acceptors reject Ann." at A2 why "Each acceptor has promised P2 not to vote in any ballot below 2."
+      run until P2.phase = accepting
+      delay accept P2->A1 4 ms
+      delay accept P2->A2 4 ms
+      delay accept P2->A3 4 ms
+      run 17 ms
+      expect chosen = none and count(A*.promised = 2.P1) = 3
+      note "P1 retries at once. P2's Accept is a little slow, so ballot 3 closes ballot 2 before Bob gets a vote." at A2 why "A rejected proposer starts a higher ballot, which does to its rival what was just done to it."
+      run until P1.phase = accepting
+      delay accept P1->A1 6 ms
+      delay accept P1->A2 6 ms
+      delay accept P1->A3 6 ms
+      run 19 ms
+      expect chosen = none and count(A*.promised = 3.P2) = 3
+      note "P2 strikes back. With unlucky timing, this can go on forever: everyone is busy, but nothing is chosen. That is **livelock**." at A2 offer "Turn on backoff" why "No deterministic algorithm can guarantee a decision if messages can be arbitrarily slow and a server can crash."
+      backoff on
+      run until P2.phase = done
+      expect chosen = Bob
+      note "With **backoff**, a rejected proposer waits for a random time. P1's pause lets P2 finish, and Bob is chosen." at P1 why "Real systems usually go further, and elect one leader to do all the proposing."
+      run until P1.phase = done
+      run until messages = none
+      expect P1.value = Bob
+      note "When P1 retries, the promises report Bob, so it proposes Bob too. The duel cost time, but never safety." at P1 try "propose Cy" "propose P2 Cy" why "Agreement never depends on timing. Only progress does."
+  - name: Why promises go to disk
+    id: promises-on-disk
+    description: An acceptor restarts and forgets its promise, so two values are chosen. Stable storage prevents that.
+    actions: [propose, crash, partition]
+    settings: [proposers, acceptors, backoff]
+    panels: [board]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Acceptor receives a lower ballot, Proposer receives Reject(b)]
+    script: |
+      topic paxos
+      learners 0
+      seed 1
+      latency 10 ms
+      propose P1 Ann
+      run until P1.phase = accepting
+      drop accept P1->A3
+      delay accept P1->A2 27 ms
+      run 11 ms
+      propose P2 Bob
+      drop prepare P2->A1
+      run 21 ms
+      expect A2.promised = 1.P2 and A2.accepted = none and P2.value = Bob
+      note "A2's promise to P2 has closed ballot 1, while P1's Accept is still on its way. Suppose A2 keeps promises only in memory." at A2 hide round offer "Crash A2" why "P2 relies on that promise. It heard of no votes, so it is already proposing Bob."
+      crash A2
+      flaw forgets-promise on
+      restart A2
+      expect A2.promised = none
+      note "A2 crashes and restarts. It has forgotten its promise, so its cell in ballot 1 is open again." at A2 why "P2 cannot know that the promise is gone, and its Accept requests are already in flight."
+      drop accept P2->A1
+      run until messages = none
+      expect chosen = Ann Bob
+      note "A2 votes for Ann and then for Bob, so both are chosen. A forgotten promise is a broken promise." at A2 why "P2 proposed Bob only because a majority had promised not to vote in ballot 1."
+      go 0
+      branch "With a disk"
+      propose P1 Ann
+      run until P1.phase = accepting
+      drop accept P1->A3
+      delay accept P1->A2 27 ms
+      run 11 ms
+      propose P2 Bob
+      drop prepare P2->A1
+      run 21 ms
+      crash A2
+      restart A2
+      drop accept P2->A1
+      run until messages = none
+      expect chosen = Bob and A2.accepted = 1.P2=Bob
+      note "So an acceptor writes each promise and vote to **stable storage** before it replies. After the same restart, only Bob is chosen." at A2 over try "propose Ann again" "propose P1 Ann" why "The write must finish first. Otherwise, a crash could erase a promise that a proposer already relies on."
   - name: A late proposer
     id: a-late-proposer
     description: P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
-    panels: [cluster]
+    panels: [board]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
     script: |
       topic paxos
@@ -67,49 +224,82 @@ scenarios:
       given A3 accepted=1.P1=x
       given A5 accepted=1.P1=x
       seed 1
-      note "A1, A3 and A5 have accepted x, so it is chosen. But P2 does not know that, and it wants y." at P2 why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors." auto
+      note "A1, A3 and A5 have voted for x, so it is chosen. But P2 does not know that, and it wants y." at P2 hide round why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors."
       propose P2 y
       drop prepare P2->A1
       drop prepare P2->A3
+      run until P2.phase = accepting
+      expect P2.promises = A2 A4 A5 and P2.value = x
+      note "Two Prepare requests are lost, so P2 hears of only one vote for x. It cannot tell whether x has won." at A5 why "A1 and A3 may or may not have voted for x. Proposing x is safe in both cases."
       run until P2.phase = done
       expect chosen = x and P2.value = x
-      note "Only A5 was in both majorities, but its report was enough: P2 proposed x instead of y." at A5 try "crash A5 and propose again" "crash A5" "propose P2 y" why "Any two majorities share at least one acceptor, so a chosen value is always reported."
+      note "Only A5 was in both majorities, but its report was enough: P2 proposed x instead of y." at A5 try "crash A5 and retry" "crash A5" "propose P2 y" why "Any two majorities share at least one acceptor, so a chosen value is always reported."
+  - name: A chosen value is final
+    id: a-chosen-value-is-final
+    description: Three acceptors must agree on one value and never change it. Proposer P1 wants x. A moment later, its rival P2 will try to get y chosen instead.
+    actions: [propose, crash, {verb: partition, label: Partition}]
+    settings: [proposers, acceptors, backoff]
+    panels: [board]
+    rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
+    script: |
+      topic paxos
+      learners 0
+      seed 1
+      note "Three **acceptors** must agree on one value and never change it. But **proposer** P1 wants x, and P2 wants y." at P1 hide round why "No server is in charge, so the rules alone must keep two proposers from both succeeding."
+      propose P1 x
+      run until messages = none
+      expect chosen = x
+      note "P1 goes first. A majority votes for x in ballot 1, so x is **chosen**." at A2 offer "Propose y" why "No promise reported an earlier vote, so P1 was free to propose its own value."
+      propose P2 y
+      run until P2.phase = accepting
+      expect P2.value = x
+      note "P2's ballot is higher, but the promises report votes for x. So P2 must give up y." at P2 why "A higher ballot can stop lower ones from getting more votes, but it cannot undo the votes that they have."
+      run until messages = none
+      expect chosen = x and P2.value = x
+      note "Ballot 2 chooses x again. Many ballots can succeed, but they all have the same value." at P2 try "crash A3 and propose z" "crash A3" "propose P2 z" why "Any two majorities share an acceptor, so phase 1 always finds a value that is already chosen."
   - name: Two acceptors crash
     id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
-    panels: [cluster]
+    panels: [board]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)"]
     script: |
       topic paxos
       proposers 1
       acceptors 5
       seed 3
-      note "P1 wants x chosen, but acceptors can crash at any time. How many of the five does it need?" at P1 why "A protocol that waited for every acceptor could be stopped by a single crash." auto
+      note "P1 wants x chosen, but acceptors can crash at any time. How many of the five does it need?" at P1 hide round why "A protocol that waited for every acceptor could be stopped by a single crash."
       propose P1 x
       crash A4
       crash A5
+      run until P1.phase = accepting
+      expect P1.promises = A1 A2 A3
+      note "A4 and A5 crash and never reply. P1 does not wait for them, because three promises are a majority, or **quorum**." at A4 why "P1 cannot tell a crashed acceptor from a slow one, and it does not need to."
       run until P1.phase = done
       expect chosen = x
-      note "Three of five acceptors are a majority, so they chose x without A4 and A5." at P1 try "crash a third and propose y" "crash A3" "propose P1 y" why "With 2f + 1 acceptors, a majority remains after f crashes."
+      note "The same three acceptors vote for x, so it is chosen without A4 and A5." at P1 try "crash a third and propose y" "crash A3" "propose P1 y" why "With 2f + 1 acceptors, a majority remains after f crashes."
   - name: Multi-Paxos
     id: multi-paxos
     description: A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]
-    panels: [cluster, slots]
+    panels: [board, slots]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader]
     script: |
       topic paxos
       proposers 1
       multi on
       seed 1
-      note "A log needs one decision per **slot**, and each decision takes two round trips. Can P1 do better?" at P1 why "Phase 1 does not depend on the value, so one Prepare request can cover many slots." auto
+      note "A log needs one decision per **slot**, and each decision takes two round trips. Can P1 do better?" at P1 why "Phase 1 does not depend on the value, so one Prepare request can cover many slots."
       propose P1 a
-      settle
+      run until messages = none
+      expect chosen.1 = a
+      note "The first command needs both phases. But the promises cover every slot, so P1 is now the **leader**." at P1 why "An acceptor keeps one promise for the whole log, and one vote for each slot."
       propose P1 b
       run 6 ms
+      expect P1.phase = accepting and P1.ballot = 1.P1
+      note "Slot 2 has a board of its own. P1 skips Prepare, and sends Accept right away." at P1 why "No promise reported a vote in slot 2, so P1 is free to propose any command there."
       propose P1 c
       run until L1.executed = 3
       expect P1.ballot = 1.P1
@@ -119,7 +309,7 @@ scenarios:
     description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.
     actions: [propose, crash]
     settings: [acceptors, alpha]
-    panels: [cluster, slots]
+    panels: [board, slots]
     rules: [1a. Proposer starts a ballot, 1b. Acceptor receives Prepare(b), 2a. Proposer receives a Promise, "2b. Acceptor receives Accept(b, v)", "Any server receives Accepted(b, v)", Multi-Paxos leader, Reconfiguration]
     script: |
       topic paxos
@@ -129,14 +319,17 @@ scenarios:
       alpha 2
       members 3
       seed 1
-      note "A1, A2 and A3 decide this log. How can A4 and A5 replace two of them without stopping it?" at A4 why "If servers disagreed about who the acceptors are, two separate majorities could choose different commands." auto
+      note "A1, A2 and A3 decide this log. How can A4 and A5 replace two of them without stopping it?" at A5 why "If servers disagreed about who the acceptors are, two separate majorities could choose different commands."
       propose P1 a
       propose P1 A3+A4+A5
+      run until chosen.2 != none
+      expect chosen.2 = A3+A4+A5
+      note "The change is itself a command. The old acceptors choose it in slot 2, like any other." at A2 why "Every server reads the same log, so all of them see the change in the same slot."
       propose P1 b
       propose P1 c
       run until chosen.4 = c
       expect members.4 = A3 A4 A5
-      note "The command in slot 2 made A3, A4 and A5 the acceptors from slot 4 on." at A4 try "crash A1 and A2, then propose" "crash A1" "crash A2" "propose P1 d" why "A change takes effect α slots later, and α is 2 here. Everyone reads the same log, so all agree on each slot's acceptors."
+      note "The command in slot 2 made A3, A4 and A5 the acceptors from slot 4 on." at A5 try "crash A1 and A2, then propose" "crash A1" "crash A2" "propose P1 d" why "A change takes effect α slots later, and α is 2 here. Everyone reads the same log, so all agree on each slot's acceptors."
 actions:
   - verb: propose
     label: Propose a value
@@ -450,6 +643,14 @@ situations:
     say: A ballot is stuck without enough promises, because the missing requests or responses were lost.
     why: Messages are lost at random, at a partition, or at a crashed server. Phase 2 cannot begin without a quorum.
     at: ["{proposer}"]
+  - id: no-votes
+    after: [paxos.accept_counted, paxos.vote_counted, paxos.promise_ignored, network.lost, network.dropped]
+    while: messages = none and count(*.phase = accepting) >= 1 and count(*.phase = preparing) = 0
+    tone: trouble
+    label: No quorum
+    say: A ballot is stuck in phase 2, because its proposer has not heard from a quorum.
+    why: The missing requests or responses were lost. The value may still be chosen, and only a new ballot can find out.
+    at: ["{proposer}", P1, S1]
   - id: quorum-returns
     after: paxos.chosen
     follows: no-quorum

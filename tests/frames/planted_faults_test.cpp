@@ -27,6 +27,10 @@ std::string firstScenario(const std::string& topic) {
     return lesson::builtInSandbox(topic).scenarios.front().script.text;
 }
 
+const std::string twoBallots =
+    "topic paxos\nlearners 0\nseed 1\npropose P1 x\nrun until messages = none\n"
+    "propose P2 y\nrun until messages = none\n";
+
 // The checks that fail once the fault is planted. None may fail without it.
 std::set<Check> failuresWith(const std::string& script, const Plant& plant,
                              std::vector<std::string> panels = {}) {
@@ -132,8 +136,7 @@ TEST(PlantedFaults, AVideoKeepsTheTextOfItsLastSlide) {
 }
 
 TEST(PlantedFaults, AnotherAcceptorIsLit) {
-    EXPECT_THAT(failuresWith(firstScenario("paxos"), keepingLine("paxos.prepared")),
-                Contains(Check::subject));
+    EXPECT_THAT(failuresWith(twoBallots, keepingLine("paxos.prepared")), Contains(Check::subject));
 }
 
 TEST(PlantedFaults, AnAcceptorsRowIsLitByAStepThatIsNotTold) {
@@ -229,7 +232,7 @@ Findings ruleTextFindings(const std::string& script,
 }
 
 TEST(PlantedFaults, TheRulesPanelNamesAnotherMessageOrWinnerOrTime) {
-    EXPECT_FALSE(ruleTextFindings(firstScenario("paxos"), [](session::RuleView& rule) {
+    EXPECT_FALSE(ruleTextFindings(twoBallots, [](session::RuleView& rule) {
                      rule.title = "Any server receives Accepted(b, v)";
                  }).empty());
     EXPECT_FALSE(ruleTextFindings(firstScenario("balance"), [](session::RuleView& rule) {

@@ -3,6 +3,7 @@
 
 lockstep_test(test_paxos
   abandoning_test.cpp
+  board_test.cpp
   choosing_test.cpp
   counting_test.cpp
   explorer_test.cpp

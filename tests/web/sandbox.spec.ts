@@ -273,7 +273,7 @@ test('a page of another site can embed the sandbox', async ({ page, site }) => {
     );
     const frame = page.frameLocator('iframe');
     await frame.getByRole('button', { name: 'Step', exact: true }).click();
-    await expect(frame.locator('.position')).toContainText('Step 1');
+    await expect(frame.locator('.position')).toContainText('Step 3');
     await expect(frame.getByRole('link', { name: 'Open in Lockstep' })).toHaveAttribute(
         'href',
         `${site}#/sandbox/paxos`,

@@ -259,7 +259,7 @@ TEST_F(ReleasedData, Version060ResumesEachTopic) {
     EXPECT_EQ(session().timeline().world().digest(), digest);
 
     // A new bookmark names its scenario.
-    ASSERT_EQ(session().sandbox().openScenario(3), "");
+    ASSERT_EQ(session().sandbox().openScenario(4), "");
     while (step() < 6)
         session().run().step();
     window->close();
@@ -427,7 +427,7 @@ TEST_F(ReleasedData, ABookmarkOfAnUnknownScenarioIsReported) {
            "# kept when 2027-01-01T09:06:08.006Z\n";
     window->startTopic(*catalog.find("paxos"));
     settle();
-    EXPECT_EQ(step(), 0U);
+    EXPECT_EQ(step(), 2U) << "the first scenario's first note";
     QStringList shown;
     for (const auto* banner : window->findChildren<window::Banner*>())
         if (banner->isVisible()) shown << banner->text();

@@ -105,7 +105,7 @@ TEST_F(StartSections, WatchedAndChangedTopicsResumeAfterARelaunch) {
         EXPECT_EQ(session().sandbox().scenario(), 1U);
         window->sections().showPresent();
         choose(u"Choose a topic…"_s);
-        EXPECT_EQ(statusOf(u"Paxos"_s), u"Resume at step 1"_s);
+        EXPECT_EQ(statusOf(u"Paxos"_s), u"Resume at step 3"_s);
         choose(u"Paxos"_s);
         EXPECT_EQ(digest(), changed);
         window->presenting().end();

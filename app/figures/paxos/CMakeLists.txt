@@ -2,6 +2,10 @@
 add_library(lockstep_figures_paxos STATIC
     attempts.cpp
     ballots.cpp
+    board.cpp
+    board_layout.cpp
+    board_model.cpp
+    board_traffic.cpp
     cluster.cpp
     draft.cpp
     draft_diagram.cpp

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Paxos diagram: the cluster as a node graph, the phases of each ballot, the log's slots,
-// and a sequence diagram of the ballots.
+// The Paxos diagram: the cluster as a node graph, the board of votes, the phases of each ballot,
+// the log's slots, and a sequence diagram of the ballots.
 #include <algorithm>
 
 #include "figures/kit/legend.h"
@@ -9,6 +9,7 @@
 #include "figures/kit/sequence_story.h"
 #include "figures/kit/tally_dots.h"
 #include "figures/paxos/ballots.h"
+#include "figures/paxos/board.h"
 #include "figures/paxos/draft.h"
 
 namespace lockstep::figures::paxos {
@@ -72,6 +73,7 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
                     describe(world),
                     {tierGraphPanel("cluster", cluster, moment, view)}};
     std::vector<Panel>& panels = diagram.panels;
+    if (!view.needs.still && !view.needs.miniature) panels.push_back(boardPanel(moment, view));
     if (world.dials.multi) {
         // A new figure shows only the slots.
         if (view.needs.still) panels[0].kind = PanelKind::optional;
@@ -166,6 +168,7 @@ void addTo(FigureCatalog& catalog) {
           acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact, membersFact,
           countFact(Reply::promise), countFact(Reply::acceptance)})
         topic.stateFacts.emplace_back(fact);
+    topic.notation = {ballotNotation, promiseNotation, roundNotation};
     topic.drawsBlanks = true;
     topic.editor = editor();
     catalog.add(std::move(topic));
@@ -237,6 +240,7 @@ Figure legend(Size room) {
               {"Chosen", "a quorum has accepted this value", filledCell(Ink::leader, "x 1.P1")},
               {"Promise counted", "its proposer has counted this promise",
                filledCell(ownerInk(1), "1.P2")},
+              {"Closed", "it promised not to vote in this ballot", addClosedCellIcon},
               {"Tally", "replies counted; a quorum reaches the bar", addQuorumIcon}}},
             {"MESSAGES",
              {{"Ballots", "a round and a proposer, such as 1.P2", addBallots},

@@ -13,6 +13,7 @@ namespace lockstep::paxos {
 // even if no server knows that yet (§2.2).
 void observe(World& world, const Acceptor& acceptor, const Proposal& proposal,
              Outbox& out) {
+    world.ghosts.votes.add(proposal, acceptor.server);
     Learner& observer = world.ghosts.observer;
     const auto [news, chosen, voters] =
         countVote(observer, proposal, acceptor.server, out.quorum2());

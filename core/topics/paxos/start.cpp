@@ -189,8 +189,10 @@ private:
         for (Slot slot = slots.first; slot <= slots.last; ++slot) {
             acceptor_->accepted.set(slot, *vote);
             if (vote->ballot == lostBallot) continue;
-            countVote(world_.ghosts.observer, {slot, vote->ballot, vote->value},
-                      acceptor_->server, world_.quorum2());
+            const Proposal proposal{slot, vote->ballot, vote->value};
+            world_.ghosts.votes.add(proposal, acceptor_->server);
+            countVote(world_.ghosts.observer, proposal, acceptor_->server,
+                      world_.quorum2());
         }
     }
 
@@ -242,6 +244,7 @@ void observeLearned(World& world, const Learner& learner) {
         for (const Acceptor& acceptor : world.acceptors) {
             if (ballot.none() || acceptor.accepted[slot].ballot < ballot)
                 continue;
+            world.ghosts.votes.add({slot, ballot, value}, acceptor.server);
             countVote(world.ghosts.observer, {slot, ballot, value},
                       acceptor.server, world.quorum2());
         }

@@ -4,6 +4,24 @@
 #include <algorithm>
 
 namespace lockstep::paxos {
+
+void VoteHistory::add(const Proposal& proposal, ServerId acceptor) {
+    Counts counts = slots_[proposal.slot];
+    auto at = std::find_if(counts.begin(), counts.end(), [&](const Count& one) {
+        return one.ballot > proposal.ballot ||
+               Vote{one.ballot, one.value} == proposal.vote();
+    });
+    if (at == counts.end() || at->ballot != proposal.ballot) {
+        const auto index = at - counts.begin();
+        counts.push_back({proposal.ballot, proposal.value, {}});
+        at = counts.begin() + index;
+        std::rotate(at, counts.end() - 1, counts.end());
+    }
+    at->acceptors.insert(acceptor);
+    if (counts.size() > capacity) counts.erase(counts.begin());
+    slots_.set(proposal.slot, counts);
+}
+
 void World::noteUsed(const Ballot& ballot) {
     if (ballot == lostBallot) return;
     Proposer& proposer = proposerOf(ballot);

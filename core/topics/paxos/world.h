@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <tuple>
 
 #include "kernel/chunked_list.h"
 #include "kernel/cluster.h"
@@ -80,12 +81,34 @@ private:
     Symbol highest_{};
 };
 
+// Who voted for what in each ballot, including the votes that the acceptors
+// have since overwritten. Only a slot's highest ballots are kept, so that its
+// size does not depend on the length of the run.
+class VoteHistory {
+public:
+    static constexpr std::size_t capacity = 24;
+    using Counts = SmallVector<Count, 1>;
+
+    // In order of ballot. If it is full, the lowest ballot may be incomplete.
+    const Counts& operator[](Slot slot) const { return slots_[slot]; }
+    void add(const Proposal& proposal, ServerId acceptor);
+
+    // No rule or fact reads the history, so it does not tell worlds apart, and
+    // the digests in saved runs do not depend on it.
+    bool operator==(const VoteHistory&) const { return true; }
+    auto fields() const { return std::tuple(); }
+
+private:
+    Slots<Counts> slots_;
+};
+
 // What nobody in the system knows: an observer that sees each acceptance the
 // moment it happens, so that `chosen` is a fact before any learner learns it;
 // and the values that were proposed.
 struct Ghosts {
     Learner observer;
     ProposedValues proposed;
+    VoteHistory votes;
 
     bool wasProposed(Symbol value) const { return proposed.contains(value); }
     void noteProposed(Symbol value) { proposed.add(value); }

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The board's cells against the definitions in Lamport's Voting.tla, and its picture.
+#include <gmock/gmock.h>
+
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "figures/controls.h"
+#include "figures/paxos/board_model.h"
+#include "figures/view.h"
+#include "lab.h"
+#include "support/random_walk.h"
+
+namespace lockstep::paxos {
+namespace {
+
+using figures::paxos::Board;
+using figures::paxos::BoardColumn;
+using figures::paxos::boardOf;
+using CellState = figures::paxos::BoardCell::State;
+
+// The specification's variables, read from the acceptors' registers after each step.
+class Voting {
+public:
+    void observe(const World& world) {
+        for (const Acceptor& acceptor : world.acceptors) {
+            maxBal_[acceptor.number] = std::max(maxBal_[acceptor.number], acceptor.promised);
+            for (Slot slot = 1; slot <= acceptor.accepted.last(); ++slot)
+                if (const Vote& vote = acceptor.accepted[slot]; !vote.none())
+                    votes_[{slot, vote.ballot}].emplace(acceptor.number, vote.value);
+        }
+    }
+
+    void check(const World& world, Slot slot) {
+        const Board board = boardOf(world, slot);
+        ASSERT_LE(board.columns.size(), figures::paxos::maxBoardColumns(world));
+        for (const BoardColumn& column : board.columns) {
+            merged += column.isMerged ? 1 : 0;
+            if (!column.isMerged) checkColumn(world, slot, column);
+        }
+        // No vote is left out, and the merged column reports nothing that was not chosen.
+        std::set<Symbol> chosenInMerged;
+        for (const auto& [key, voters] : votes_) {
+            if (key.first != slot || voters.empty()) continue;
+            const BoardColumn& column = board.columns[board.columnOf(key.second)];
+            ASSERT_TRUE(column.isMerged ? key.second <= column.ballot
+                                        : key.second == column.ballot);
+            if (column.isMerged && std::ssize(voters) >= world.quorum2())
+                chosenInMerged.insert(voters.begin()->second);
+        }
+        if (board.columns.front().isMerged) {
+            ASSERT_THAT(board.columns.front().chosen, ::testing::IsSubsetOf(chosenInMerged));
+        }
+    }
+
+    int merged = 0;
+    int closed = 0;
+    int overwritten = 0;
+    int chosen = 0;
+
+private:
+    void checkColumn(const World& world, Slot slot, const BoardColumn& column) {
+        const std::map<int, Symbol>& voters = votes_[{slot, column.ballot}];
+        std::map<Symbol, int> counts;
+        for (const Acceptor& acceptor : world.acceptors) {
+            const auto vote = voters.find(acceptor.number);
+            const Symbol votedFor = vote == voters.end() ? Symbol::none : vote->second;
+            const bool cannotVoteAt =
+                votedFor == Symbol::none && maxBal_[acceptor.number] > column.ballot;
+            const auto& cell = column.cells[acceptor.number];
+            ASSERT_EQ(cell.value, votedFor);
+            ASSERT_EQ(cell.state == CellState::vote, votedFor != Symbol::none);
+            ASSERT_EQ(cell.state == CellState::closed, cannotVoteAt);
+            closed += cannotVoteAt ? 1 : 0;
+            if (votedFor == Symbol::none) continue;
+            ++counts[votedFor];
+            overwritten += acceptor.accepted[slot].ballot != column.ballot ? 1 : 0;
+        }
+        std::vector<Symbol> chosenAt;
+        for (const auto& [value, count] : counts)
+            if (count >= world.quorum2()) chosenAt.push_back(value);
+        ASSERT_EQ(column.chosen, chosenAt);
+        chosen += chosenAt.empty() ? 0 : 1;
+    }
+
+    std::map<std::pair<Slot, Ballot>, std::map<int, Symbol>> votes_;
+    std::map<int, Ballot> maxBal_;
+};
+
+testing::RandomWalk::Plan boardWalk(std::uint64_t seed) {
+    const std::uint64_t proposers = 1 + seed * 4 % 9;
+    std::string head = testing::headOf("paxos", seed) + "acceptors " +
+                       std::to_string(1 + seed % 9) + "\nproposers " + std::to_string(proposers) +
+                       "\nloss 3 %\nduplicate 3 %\n";
+    if (seed % 4 == 0) head += "multi on\n";
+    if (seed % 5 == 0) head += "together on\n";
+    const auto propose = [proposers](testing::RandomWalk& walk) {
+        return "propose P" + std::to_string(1 + walk.below(proposers)) + " v" +
+               std::to_string(walk.below(6));
+    };
+    return {head, 400, propose, 890, 0, 60};
+}
+
+TEST(PaxosBoard, AgreesWithTheVotingSpecificationOnRandomRuns) {
+    int merged = 0, closed = 0, overwritten = 0, chosen = 0;
+    for (std::uint64_t seed = 1; seed <= 27; ++seed) {
+        testing::RandomWalk walk(boardWalk(seed));
+        ASSERT_TRUE(walk.walk()) << walk.failure();
+        Voting voting;
+        const auto visit = [&](Step, const AnyWorld&, const AnyWorld& after, const Events&) {
+            const auto& world = after.as<World>();
+            voting.observe(world);
+            for (Slot slot = 1; slot <= (world.dials.multi ? 3U : 1U) && !HasFailure(); ++slot)
+                voting.check(world, slot);
+        };
+        walk.timeline().visitSteps(1, walk.timeline().stepCount(), visit);
+        ASSERT_FALSE(HasFailure()) << "seed " << seed;
+        merged += voting.merged;
+        closed += voting.closed;
+        overwritten += voting.overwritten;
+        chosen += voting.chosen;
+    }
+    EXPECT_GT(std::min({merged, closed, overwritten, chosen}), 100);
+}
+
+TEST(PaxosBoard, KeepsABoundedHistoryAndStillKnowsWhatWasChosen) {
+    Lab lab;
+    for (int i = 0; i < 100; ++i)
+        lab.plays("propose P1 x\nsettle");
+    EXPECT_EQ(lab.world().ghosts.votes[1].size(), VoteHistory::capacity);
+    const Board board = boardOf(lab.world(), 1);
+    ASSERT_EQ(board.columns.size(), 4U);
+    EXPECT_TRUE(board.columns.front().isMerged);
+    EXPECT_EQ(board.columns.front().chosen.size(), 1U);
+    EXPECT_EQ(figures::paxos::plainBallot(lab.world(), board.columns.back().ballot), "199");
+}
+
+TEST(PaxosBoard, ACellIsOpenIfItsPromiseIsForgottenOrIgnored) {
+    for (const char* lines :
+         {"flaw forgets-promise on\ncrash A1\nrestart A1", "flaw accepts-below-promise on"}) {
+        Lab lab;
+        lab.plays("propose P2 y\ndeliver prepare P2->A1");
+        EXPECT_EQ(boardOf(lab.world(), 1).columns[0].cells[0].state, CellState::closed);
+        lab.plays(lines);
+        EXPECT_EQ(boardOf(lab.world(), 1).columns[0].cells[0].state, CellState::empty);
+    }
+}
+
+drawing::Figure boardPicture(const testing::Lab& lab, const figures::ViewState& state = {}) {
+    static const auto catalog = figures::allFigures();
+    return buildFigure(*catalog.find("paxos"), lab.timeline().moment(),
+                       {.caption = false, .panels = {"board"}, .state = state});
+}
+
+std::string boardText(const drawing::Figure& figure, const char* id) {
+    const drawing::Mark* mark = findMark(figure, id);
+    return mark ? mark->description.text : "";
+}
+
+TEST(PaxosBoard, DrawsAnyRunWithoutMovingAServer) {
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        testing::RandomWalk walk(boardWalk(seed));
+        const drawing::Figure first = boardPicture(walk);
+        ASSERT_TRUE(walk.walk()) << walk.failure();
+        for (Step step = 1; step < walk.timeline().stepCount(); step += 13) {
+            walk.plays("go " + std::to_string(step));
+            std::set<std::string> ids;
+            for (const drawing::Mark& mark : boardPicture(walk).marks) {
+                EXPECT_TRUE(ids.insert(mark.id.key()).second) << mark.id.key();
+                if (mark.role != drawing::Role::node) continue;
+                EXPECT_EQ(mark.place, findMark(first, mark.id.key())->place) << mark.id.key();
+            }
+        }
+    }
+}
+
+TEST(PaxosBoard, ShowsMessagesTheirLossAndWhatAnAcceptorStores) {
+    Lab lab;
+    lab.plays("propose P2 y\ndrop 1\ndeliver 2");
+    const drawing::Figure figure = boardPicture(lab, {.selectedServer = "A2"});
+    EXPECT_NE(findMark(figure, "lost/1"), nullptr);
+    EXPECT_THAT(boardText(figure, "packet/3"), ::testing::HasSubstr("Prepare from P2 to A3"));
+    EXPECT_EQ(boardText(figure, "board/stored"), "A2 stores: promised 2, last vote none.");
+}
+
+TEST(PaxosBoard, ShowsTheSelectedSlot) {
+    const testing::Lab lab("topic paxos\nmulti on\npropose P1 a\nsettle\npropose P1 b\nsettle");
+    figures::Controls controls;
+    EXPECT_EQ(boardText(boardPicture(lab, {.controls = &controls}), "verdict/1.P1"),
+              "b is chosen.");
+    const drawing::ItemId selected = controls.items.at("slot-tab/1").click({}).selected;
+    EXPECT_EQ(boardText(boardPicture(lab, {.selected = selected}), "verdict/1.P1"), "a is chosen.");
+}
+
+}  // namespace
+}  // namespace lockstep::paxos
