@@ -39,7 +39,7 @@ scenarios:
       drop prepare P2->A1
       run 5 ms
       expect chosen = Ann and P2.phase = preparing
-      note "First fix: a **proposer** begins by asking how the acceptors have voted. It waits for a majority to reply." at P2 over why "It cannot wait for all three, because one may have crashed. Here, the message to A1 is lost."
+      note "First fix: a **proposer** begins by asking how the acceptors have voted. It waits for a majority to reply." at packet/6 over why "It cannot wait for all three, because one may have crashed. Here, the message to A1 is lost."
       run until P2.phase = accepting
       expect P2.value = Ann and P2.promises = A2 A3
       note "A2 reports a vote for Ann. For all P2 knows, she has already won, so P2 must propose her too." at A2 why "P2 has not heard from A1. If A1 also voted for Ann, she has a majority."

@@ -94,6 +94,13 @@ private:
     }
 
     void connect(GraphMessage& message, Point from, Point to, const Flight& way) {
+        if (message.chip.ink && message.state == GraphMessage::State::inFlight) {
+            // Labels avoid only a small disc around each message, and a chip is wider.
+            const Point right{way.from.y < way.to.y ? -9.0 : 9.0, 0};
+            const Size size = message.chip.size();
+            chipLanes_.push_back(
+                united(around(way.from + right, size), around(way.to + right, size)));
+        }
         message.from = endAt(from, serverAt(message.from));
         message.to = endAt(to, serverAt(message.to));
         ways_[std::minmax(message.from, message.to)] =
@@ -230,7 +237,7 @@ private:
 
     // A label may lie on an empty cell.
     KeepClear obstacles() const {
-        KeepClear clear{layout_.area, {}, {}};
+        KeepClear clear{layout_.area, {}, chipLanes_};
         for (const Mark& mark : figure_.marks)
             if (mark.layer > Layer::links && (mark.role != Role::entry || mark.parts.size() > 1))
                 clear.rects.push_back(boundsOf(mark));
@@ -250,6 +257,7 @@ private:
     std::set<std::pair<ServerId, ServerId>> busy_;
     std::set<std::pair<ServerId, ServerId>> linked_;
     std::vector<Mark> voteLinks_;
+    std::vector<Rect> chipLanes_;
     int extraLanes_ = 0;
     Path border_;
 };

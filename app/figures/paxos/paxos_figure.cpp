@@ -25,6 +25,7 @@ Extent extentOf(const AnyWorld& world, const ViewState& view) {
     };
     extent.slots = std::max(extent.slots, 10.0);
     extent.cellWidth = std::max(extent.cellWidth, entryWidth("no-op"));
+    extent.valueWidth = std::max({extent.valueWidth, widthOf("Ann"), widthOf("Bob")});
     // A value may name the members of a new configuration.
     if (paxos.dials.alpha != 0)
         extent.valueWidth =
