@@ -147,7 +147,9 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     constexpr double maxGrowth = 1.2;
     std::map<std::string, drawing::Rect> nodes;
     for (const drawing::Mark& mark : frame.figure.marks) {
-        if (mark.role != drawing::Role::node || mark.id.kind() != "server") continue;
+        const bool isServer = mark.role == drawing::Role::node && mark.id.kind() == "server";
+        const bool isInOtherLane = mark.id.key().starts_with("lane/server/") && mark.find("body");
+        if (!isServer && !isInOtherLane) continue;
         const drawing::Part* body = mark.find("body");
         const drawing::Rect shape = body ? boundsOf(*body) : drawing::Rect();
         nodes[mark.id.key()] = {mark.place.x, mark.place.y, shape.width, shape.height};
