@@ -1,5 +1,117 @@
 # How the sandbox presents this topic. See app/session/sandbox/README.md for the format.
 scenarios:
+  - name: Surviving an outage
+    id: surviving-an-outage
+    description: A hanging service takes a whole shop down with it, until a circuit breaker stops the calls.
+    chart: threads
+    actions: [fail, reset]
+    settings: [trip, wait, timeout]
+    panels: [graph, states, calls]
+    script: |
+      topic breaker
+      seed 9
+      label dependency Reviews
+      traffic fixed
+      trip consecutive 3
+      wait 5 s
+      timeout 3 s
+      threads 6
+      arrivals 8
+      checkouts 2
+      service 200 ms
+      fallback on
+      branch "With only a timeout"
+      disable
+      run 500 ms
+      expect calls != none and checkouts-running = 0
+      note "A shop's pages call its Reviews service. Each call holds one of the shop's six **threads** until it ends." at caller hide states history sliders total why "A thread that is waiting for a response can do nothing else."
+      run 1 s
+      expect checkouts-running = 1
+      note "A checkout ($) needs a thread too, but it never calls Reviews." at shoppers offer "Make Reviews hang" why "All of the shop's requests share one pool of threads."
+      run 500 ms
+      expect checkouts-failed = 0
+      service 1000 s
+      run 5200 ms
+      expect busy-threads = 6 and checkouts-running = 0 and checkouts-failed > 0 and failed > 0
+      note "Reviews hangs. Calls time out after 3 s, but new ones take their threads, so checkouts fail too: a **cascading failure**." at caller why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
+      run 7300 ms
+      service 200 ms
+      run 7 s
+      expect checkouts-failed = 20
+      go 0
+      branch "With a breaker too"
+      run 2 s
+      service 1000 s
+      run 3380 ms
+      expect state = closed and failures = 2
+      note "This time, the shop has a **circuit breaker**. It counts errors and timeouts in a row, and a success resets the count." at gate over beside "With only a timeout" why "The breaker is code inside the shop. It knows nothing about Reviews except how its calls end."
+      run until state = open
+      run 1500 ms
+      expect state = open and rejected > 0
+      note "The third failure **trips** the breaker. It is now **open**, so new calls **fail fast** instead of waiting for Reviews." at gate beside "With only a timeout" why "As in an electrical circuit, open means that nothing gets through. Calls that were already sent must still time out."
+      run 1800 ms
+      expect calls = none and fallbacks > 0 and checkouts-failed = 4
+      note "The threads are free again, so checkouts succeed. Pages use a **fallback**: they show cached reviews." at caller beside "With only a timeout" why "A rejected call releases its thread at once. Reviews also gets no load while it recovers."
+      run until state = half-open
+      run 150 ms
+      expect state = half-open and probes = 1
+      note "After 5 s, the breaker becomes **half-open**. One call, the **probe**, tests Reviews while the rest still fail fast." at gate beside "With only a timeout" why "Only a real call can show whether Reviews is back, and a single call risks only one thread."
+      run until state = open
+      run 150 ms
+      expect openings = 2
+      note "The probe times out, so the breaker opens for another 5 s." at gate beside "With only a timeout" offer "Repair Reviews" why "A failed probe suggests that the outage is not over."
+      run 816244 us
+      service 200 ms
+      expect rejected = 67
+      run 3 s
+      expect state = open and rejected = 88
+      note "Reviews has recovered, but the breaker cannot know that yet. This is its cost: it has rejected 21 calls that would have succeeded." at gate beside "With only a timeout" why "A shorter wait would notice the recovery sooner, but would send more probes during an outage."
+      run until state = closed
+      note "The next probe succeeds, so the breaker **closes**, and pages get fresh reviews again." at gate beside "With only a timeout" why "Nobody had to tell the breaker about the outage or the recovery."
+      run 1 s
+      expect checkouts-failed = 4
+      note "The outage and the shoppers were the same. With only a timeout, 20 checkouts failed. With a breaker too, only 4 did." at failed-checkouts show total beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
+      run 500 ms
+      note "Those are the breaker's three states. Can you use the sliders on Reviews to make it open and close over and over?" at gate show states history sliders try "make half of the calls fail" "errors 50 %" why "A breaker trips on any three failures in a row, even if they are only bad luck."
+  - name: Flaky dependency
+    id: flaky-dependency
+    description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
+    actions: [fail, down, up]
+    settings: [trip, wait, timeout]
+    panels: [graph, states, calls]
+    script: |
+      topic breaker
+      seed 10
+      label dependency Reviews
+      traffic fixed
+      trip consecutive 3
+      wait 2 s
+      timeout 3 s
+      threads 6
+      arrivals 4
+      checkouts 1
+      service 200 ms
+      errors 40 %
+      fallback on
+      note "Now Reviews is flaky: it fails 40% of its calls at random, but the rest succeed." at dependency why "The breaker sees only how calls end, so it cannot tell bad luck from an outage."
+      run until failures = 2
+      run until failures = 0
+      expect openings = 0
+      note "Two calls failed, but the next one succeeded and reset the count. Scattered failures do not trip the breaker." at gate why "This breaker counts only failures in a row."
+      run until state = open
+      note "By chance, three calls fail in a row. That looks just like an outage, so the breaker trips." at gate why "At a 40% error rate, any three calls all fail about one time in 16."
+      run 1500 ms
+      expect state = open and rejected > 0
+      note "Every call now gets the fallback, although about 60% of them would have succeeded." at gate why "An open breaker turns a partial failure into a complete one."
+      run until state = closed
+      note "A probe happens to succeed, so the breaker closes. But Reviews is no healthier than before." at gate why "A single probe is a very small sample."
+      run until state = open
+      note "Bad luck trips the breaker again. Opening and closing over and over is called **flapping**." at gate offer "Require 10 failures" why "The threshold is too low for this error rate."
+      trip consecutive 10
+      run until state = closed
+      run 10 s
+      expect state = closed
+      note "Ten failures in a row are rare, so the breaker stays closed. In exchange, it takes longer to detect a real outage." at gate try "stop Reviews" "down" why "At a 40% error rate, any ten calls all fail about one time in 10,000."
   - name: Trip and recover
     id: trip-and-recover
     description: A circuit breaker stops calls to a failing service, the dependency. It opens after three failures in a row, and tries again 2 s later.
@@ -14,33 +126,22 @@ scenarios:
       wait 2 s
       arrivals 2
       service 200 ms
-      note "Calling a failing **dependency** wastes time and adds load. A **circuit breaker** stops such calls." at gate why "While the breaker is closed, it lets calls through and counts their results. This one opens after three failures in a row." auto
+      note "Calling a failing **dependency** wastes time and adds load. A **circuit breaker** stops such calls." at gate why "While the breaker is closed, it lets calls through and counts their results. This one opens after three failures in a row."
       run until answered = 2
+      note "While the breaker is **closed**, calls pass through it, and it watches how each one ends." at gate offer "Make every call fail" why "Until it trips, a breaker has no effect on the calls."
       errors 100 %
+      run until failures = 1
+      note "The dependency starts returning errors. One failure could be bad luck, so the breaker only counts it." at gate why "A success would reset the count to zero."
       run until state = open
+      note "The third failure in a row **trips** the breaker. It is now **open**, and rejects every call for 2 s." at gate offer "Repair the dependency" why "More calls to a failing dependency would only waste time and add to its load."
       errors 0 %
+      run until rejected = 1
+      note "This call **fails fast**, without reaching the dependency. The breaker cannot know yet that the errors have stopped." at gate why "An open breaker rejects every call until its wait is over."
+      run until state = half-open
+      note "The wait is over, so the breaker becomes **half-open** and lets one test call, or **probe**, through." at gate why "A single call tests the dependency without sending it the full load."
       run until state = closed
       expect rejected > 0
-      note "A test call, or **probe**, succeeded, so the breaker closed and calls flow again." at gate try "stop the dependency" "down" why "The breaker rejected calls for 2 s, which gave the dependency time to recover."
-  - name: Flaky dependency
-    id: flaky-dependency
-    description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
-    actions: [succeed, fail, down, up]
-    settings: [trip, wait, errors]
-    panels: [graph, states, calls]
-    rules: [A call arrives, While closed or disabled, A call finishes, Breaker checks its trip rule, While open, While half-open]
-    script: |
-      topic breaker
-      trip consecutive 3
-      wait 2 s
-      arrivals 4
-      service 200 ms
-      errors 40 %
-      note "This dependency fails 40% of its calls at random. The breaker treats three failures in a row as an outage." at dependency why "The breaker sees only the results, so it cannot tell bad luck from an outage." auto
-      run until state = open
-      run until state = closed
-      run until state = open
-      note "Random failures have opened the breaker again, so it also rejects calls that would have succeeded." at gate try "require 10 failures in a row" "trip consecutive 10" why "At a 40% error rate, about one run of three calls in 16 fails completely."
+      note "The probe succeeded, so the breaker closed and calls flow again." at gate try "stop the dependency" "down" why "The breaker rejected calls for 2 s, which gave the dependency time to recover."
   - name: Outage
     id: outage
     description: The dependency goes down and stays down, so every probe fails and the breaker reopens.
@@ -54,11 +155,16 @@ scenarios:
       wait 2 s
       arrivals 4
       service 200 ms
-      note "An outage can last a long time. How can the breaker tell when it is over, without flooding the dependency?" at gate why "An open breaker blocks the very calls that would show a recovery." auto
+      note "An outage can last a long time. How can the breaker tell when it is over, without flooding the dependency?" at gate why "An open breaker blocks the very calls that would show a recovery."
       run 1 s
       down
+      run until state = open
+      expect rate >= 50 %
+      note "The dependency goes down. Once half of the calls in its **sliding window** have failed, the breaker trips." at gate why "This breaker checks the failure rate of up to ten recent calls, rather than counting failures in a row."
+      run until openings = 2
+      note "After 2 s, the breaker lets one **probe** through. The probe fails, so the breaker starts another wait." at gate why "Only a real call can show whether the outage is over."
       run until openings = 3
-      note "The dependency is still down, but only one **probe** reaches it after each wait. The other calls fail fast." at gate try "start the dependency" "up" why "Each failed probe reopens the breaker for another 2 s."
+      note "The dependency is still down, but only one probe reaches it after each wait. The other calls fail fast." at gate try "start the dependency" "up" why "Each failed probe reopens the breaker for another 2 s."
   - name: Bad requests
     id: bad-requests
     description: The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency.
@@ -74,7 +180,9 @@ scenarios:
       arrivals 2
       service 200 ms
       bad-requests 60 %
-      note "The dependency is healthy, but many requests are invalid and get HTTP 400. Should the breaker count them as failures?" at dependency why "An HTTP 400 error is the caller's mistake. This breaker is set to ignore it." auto
+      note "The dependency is healthy, but many requests are invalid and get HTTP 400. Should the breaker count them as failures?" at dependency why "An HTTP 400 error is the caller's mistake. This breaker is set to ignore it."
+      run until bad-requests = 1
+      note "This call gets HTTP 400, a **client error**. It says nothing about the dependency's health, so the breaker ignores it." at gate why "Otherwise, one user's invalid requests could cut off the dependency for everyone."
       run until bad-requests >= 6
       expect openings = 0
       note "Half of the calls got HTTP 400, but the breaker ignored them and stayed closed." at gate try "count them as failures" "client-errors failure" why "A dependency that rejects an invalid request is working correctly."
@@ -92,7 +200,12 @@ scenarios:
       threads 4
       arrivals 4
       service 1000 s
-      note "This dependency accepts calls but does not respond. The caller has four threads, and no **timeout**." at caller why "Each call holds a thread until it ends." auto
+      note "This dependency accepts calls but does not respond. The caller has four threads, and no **timeout**." at caller why "Each call holds a thread until it ends."
+      run until passed = 4
+      expect failed = 0
+      note "Four calls are waiting for a response, and each one holds a thread." at threads why "Without a timeout, a call waits for as long as the dependency takes."
+      run until starved = 1
+      note "The next call finds no free thread, so it fails before it even reaches the breaker." at threads why "A thread is freed only when its call ends."
       run until starved >= 3
       expect state = closed
       note "Stuck calls hold every thread, but the breaker stays closed, because none of them has failed." at gate try "time out three stuck calls" "abandon 1" "abandon 2" "abandon 3" why "A breaker counts only finished calls. It takes a timeout to turn a stuck call into a failure."
@@ -112,9 +225,12 @@ scenarios:
       wait 2 s
       arrivals 6
       service 100 ms
-      note "One bad host should not cut off a whole service. Here, each of three hosts has its own breaker." at "breaker/b" why "A shared breaker would mix the results of healthy and failing hosts." auto
+      note "One bad host should not cut off a whole service. Here, each of three hosts has its own breaker." at "breaker/b" why "A shared breaker would mix the results of healthy and failing hosts."
       down b
+      run until failures.b = 1
+      note "Host b goes down. Its calls fail, and only its own breaker counts them." at "breaker/b" why "With a shared breaker, the successes at a and c would keep resetting the count."
       run until state.b = open
+      note "The third failure in a row trips b's breaker, so calls to b now fail fast." at "breaker/b" why "Each breaker has its own count, state and wait."
       run 1 s
       expect state.a = closed and state.c = closed
       note "Only b's breaker opened, so calls to a and c kept working." at "breaker/b" try "start host b" "up b" why "Each breaker counts only the calls to its own host."
@@ -133,7 +249,11 @@ scenarios:
       arrivals 20
       service 500 ms
       capacity 2
-      note "This dependency can handle only a fraction of its calls. How many should the caller send?" at dependency why "With adaptive throttling, the caller rejects each call with a probability that depends on recent results." auto
+      note "This dependency can handle only a fraction of its calls. How many should the caller send?" at dependency why "With adaptive throttling, the caller rejects each call with a probability that depends on recent results."
+      run until failed = 1
+      note "The dependency can work on only two calls at once. It turns the rest away, and even that costs it some work." at dependency why "A breaker is a poor fit for overload, because it sends either all of the calls or none."
+      run until rejected = 10
+      note "Too few calls are being accepted, so the caller rejects some of them itself, at random." at gate why "It does so once its recent requests exceed twice the number that were accepted."
       run until rejected >= 30
       note "With **adaptive throttling**, the caller rejects many calls itself, which spares the overloaded dependency." at gate try "raise the capacity" "capacity 20" why "The caller sends about two calls for each one that the dependency has recently accepted."
 actions:
@@ -147,6 +267,9 @@ actions:
   - verb: up
     label: Start the dependency
     when: dependency != up
+  - verb: reset
+    label: Turn the breaker on
+    when: state = disabled
 
 settings:
   - name: trip
@@ -263,6 +386,9 @@ settings:
   - name: threads
     label: Caller threads
     tooltip: How many calls a caller can have in progress at once.
+  - name: checkouts
+    label: Checkouts per second
+    tooltip: The average rate of requests that need a thread but never call the dependency.
   - name: service
     label: Response time
     tooltip: How long the dependency takes to respond. With none, you finish each call yourself.
@@ -303,6 +429,21 @@ rules:
         when: dial.throttle = none
       - text: "otherwise ask the throttle"
         when: dial.throttle != none
+  - title: A checkout arrives
+    code: breaker/checkouts#checkout
+    reason: Requests that share a thread pool fail together, even if only some of them call the dependency.
+    lesson: breaker/cascade
+    when: dial.checkouts != none
+    lines:
+      - text: "if no thread is free: fail"
+        events: [breaker.checkout_failed]
+        values: "checkout {checkout}"
+      - text: "otherwise take a thread"
+        events: [breaker.checkout_started]
+        values: "checkout {checkout}"
+      - text: "when done, release it"
+        events: [breaker.checkout_finished]
+        values: "checkout {checkout}"
   - title: While closed or disabled
     code: breaker/breaker#let-through
     reason: Until the breaker opens, it has no effect on the calls.
@@ -509,6 +650,11 @@ events:
   - event: breaker.no_thread
     label: No free thread
     at: [threads, caller]
+  - event: breaker.checkout_failed
+    label: Checkout fails
+    at: [shoppers, threads, caller]
+  - {event: breaker.checkout_started, at: [shoppers, threads, caller]}
+  - {event: breaker.checkout_finished, at: [shoppers, threads, caller]}
   - event: breaker.throttled
     label: "Call {call} throttled"
     at: [gate, reason]
@@ -580,7 +726,7 @@ situations:
     since: [breaker.call_succeeded, breaker.call_failed, breaker.call_timed_out, breaker.call_slow, breaker.bad_request, dial.turned]
     tone: trouble
     label: No free thread
-    say: A new call fails, because unfinished calls hold every thread in the pool.
+    say: A new call fails, because every thread in the pool is busy.
     why: A thread is freed only when its call finishes or times out.
     at: [threads, caller]
   - id: threads-return

@@ -358,5 +358,19 @@ TEST(BreakerFigure, TheStripShowsStatesThatNoCallSaw) {
               "closed open half-open closed ");
 }
 
+TEST(BreakerFigure, TheShopHoldsItsThreadsAndItsBreaker) {
+    Lab lab("topic breaker\nthreads 2\ncheckouts 0.001\nservice 1 s\n");
+    lab.plays("checkout\ncall\ncheckout");
+    for (const drawing::Size size : {drawing::Size{360, 560}, {960, 640}, {1600, 700}}) {
+        const Figure figure = figureOf(lab, size);
+        expectInside(figure, "the shop");
+        for (const char* id : {"gate", "threads", "checkout/1"})
+            EXPECT_TRUE(contains(boundsOf(mark(figure, "caller")), boundsOf(mark(figure, id))))
+                << id;
+        EXPECT_EQ(wordsOf(mark(figure, "failed-checkouts")), "1\nfailed checkout\n");
+        EXPECT_THAT(wordsOf(mark(figure, "shoppers")), ::testing::HasSubstr("cannot check out"));
+    }
+}
+
 }  // namespace
 }  // namespace lockstep::breaker

@@ -50,6 +50,7 @@ RandomWalk::Plan plan(std::uint64_t seed, const std::string& flaw) {
     if (seed % 15 == 0) head += "bad-requests 20 %\n";
     if (seed % 11 == 2) head += "client-errors failure\n";
     if (seed % 10 == 3) head += "capacity 2\nfallback on\n";
+    if (seed % 20 == 15) head += "checkouts 5\n";
     return {head, 600, anyLine};
 }
 

@@ -185,6 +185,26 @@ TEST(BreakerScenarios, JitterTakesAHerdApart) {
     EXPECT_LT(apart.number("openings"), 80);
 }
 
+TEST(BreakerScenarios, CheckoutsShareTheThreadsButNeverReachTheBreaker) {
+    Lab lab("topic breaker\nthreads 2\ncheckouts 0.001\n");
+    lab.plays("checkout\ncall\nexpect busy-threads = 2\ncall\nexpect last = starved");
+    lab.plays("checkout\nexpect checkouts-failed = 1 and checkouts-running = 1");
+    lab.plays("run 299 ms\nexpect busy-threads = 2\nrun 1 ms\nexpect busy-threads = 1");
+    lab.plays("open\ncheckout\nexpect checkouts-arrived = 3 and checkouts-running = 1");
+    lab.plays("expect passed = 1 and rejected = 0 and failures = 0");
+}
+
+TEST(BreakerScenarios, CheckoutsDoNotChangeTheRandomCalls) {
+    const std::string head = "topic breaker\narrivals 9\nservice 10..400 ms\nerrors 30 %\n";
+    Lab without(head);
+    Lab with(head + "checkouts 5\n");
+    for (Lab* lab : {&without, &with})
+        lab->plays("run 20 s");
+    EXPECT_GT(with.number("checkouts-arrived"), 50);
+    for (const char* fact : {"passed", "failed", "rejected", "overall.mean"})
+        EXPECT_EQ(with.fact(fact), without.fact(fact)) << fact;
+}
+
 // The caller's threads with and without the breaker, in one run: the same calls come, the
 // dependency hangs for fifteen seconds, and a call gives up after two.
 TEST(BreakerScenarios, WithoutTheBreakerTheThreadsStayTaken) {

@@ -3,6 +3,7 @@
 #include <QTreeWidget>
 #include <set>
 
+#include "lesson/sandbox.h"
 #include "script/action_text.h"
 #include "window/opened_window.h"
 #include "window/panels/header_bar.h"
@@ -165,6 +166,11 @@ TEST_F(Shell, TheCalloutTellsWhatASettingChanges) {
 TEST_F(Shell, ALateChangeCanBeRerunFromTheStart) {
     const QString rerun = u"Rerun with the change"_s;
     window->startTopic(*catalog.find("breaker"));
+    const auto& scenarios = lesson::builtInSandbox("breaker").scenarios;
+    const auto trip =
+        std::ranges::find(scenarios, "trip-and-recover", &lesson::Sandbox::Example::id);
+    ASSERT_EQ(session().sandbox().openScenario(static_cast<std::size_t>(trip - scenarios.begin())),
+              "");
     const auto setting = [this](std::string_view name) {
         for (const Setting& one : session().run().presentScenario().dials)
             if (one.name == name) return one.value;

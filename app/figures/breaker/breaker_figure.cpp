@@ -5,6 +5,7 @@
 
 #include "figures/breaker/editing.h"
 #include "figures/breaker/scene.h"
+#include "figures/breaker/shop.h"
 #include "figures/kit/add_button.h"
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/claims.h"
@@ -76,11 +77,16 @@ Panel claimingStates(Panel panel, const Scene& scene) {
 Diagram diagram(const Moment& moment, const ViewState& view) {
     const Scene scene(moment, view);
     const core::World& world = scene.world;
-    Diagram diagram{world.setup->scenario.givens.empty() ? "No calls have been made yet."
-                                                         : "This is the starting state.",
-                    describe(world),
-                    {graphPanel(scene), claimingStates(rulesPanel(scene), scene),
-                     claimingStates(callsPanel(scene), scene)}};
+    Diagram diagram{
+        world.setup->scenario.givens.empty() ? "No calls have been made yet."
+                                             : "This is the starting state.",
+        describe(world),
+        {drawsShop(scene) ? shopPanel(scene) : graphPanel(scene),
+         claimingStates(rulesPanel(scene), scene), claimingStates(callsPanel(scene), scene)}};
+    if (drawsShop(scene)) diagram.panels[1].placements.front().dock = Dock::top;
+    const auto drawNothing = [](Figure&, const Rect&) {};
+    if (hides(scene, statesNotation)) diagram.panels[1].draw = drawNothing;
+    if (hides(scene, historyNotation)) diagram.panels[2].draw = drawNothing;
     if (view.needs.miniature) {
         diagram.panels.erase(diagram.panels.begin() + 1);
         return diagram;
@@ -162,7 +168,8 @@ void addTo(FigureCatalog& catalog) {
                  .editor = breakerEditor(),
                  .drawsBlanks = true,
                  .timeStep = timeStep,
-                 .followsClock = true});
+                 .followsClock = true,
+                 .notation = {statesNotation, historyNotation, slidersNotation, totalNotation}});
 }
 
 }  // namespace lockstep::figures::breaker

@@ -214,10 +214,9 @@ private:
     void addWires(std::size_t row) {
         const Lane& lane = lanes_[row];
         const Style wire = stroked(Ink::line, 2);
-        if (row == 0 || hasGatePerHost(scene_)) {
+        if (row == 0 || hasGatePerHost(scene_))
             addMark(figure_, {"inbound", row}, Role::decoration, Layer::links)
                 .add("line", inboundWire(lane), wire);
-        }
         const Path path = outboundWire(lane);
         Mark& mark = addMark(figure_, {"outbound", row}, Role::decoration, Layer::links);
         const bool isCut = lane.gate.guard && !scene_.view.needs.blanks && !scene_.throttles() &&
@@ -327,10 +326,11 @@ private:
         }
         grid.addRest(mark);
         for (std::size_t i = 0; i < grid.shown(); ++i) {
-            const std::string call = std::to_string(calls[i]);
+            const std::string call = calls[i] ? std::to_string(calls[i]) : "$";
             Mark& thread =
                 addMark(figure_, {"thread", i}, Role::entry, grid.center(i),
-                        revealing("calls", "A thread is waiting for call " + call + '.'));
+                        revealing("calls", calls[i] ? "A thread is waiting for call " + call + '.'
+                                                    : "A thread is running a checkout."));
             thread.add("slot", Box{grown(around({}, grid.cell()), -1.5), 3},
                        outlined(Ink::request.soft(), Ink::request, 1.4));
             if (scene_.showsNumber(calls[i]) && call.size() <= 2 && grid.cell().width >= 19)

@@ -12,6 +12,11 @@ namespace lockstep::figures::breaker {
 
 // For the caller, threads, breakers and hosts that the figure has.
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls);
+// A click makes the shoppers check out, and the dependency hang or recover.
+void addShopControls(const Scene& scene, Controls& controls);
+// The response time or the error rate, with its label to the left of the track.
+void addHostSlider(Figure& figure, const Scene& scene, bool isSpeed, const Rect& track,
+                   double textSize);
 // Draws the drop-down list of trip rules at the right end of a row, and returns its width. That is
 // 0 in a lesson or an export, if the rule does not apply, or if the row is too short.
 double addTripMenu(Figure& figure, const Scene& scene, const Rect& row);

@@ -5,12 +5,20 @@
 
 #include "figures/breaker/editing.h"
 #include "figures/header_edits.h"
+#include "figures/kit/slider.h"
 #include "figures/kit/widgets.h"
 
 namespace lockstep::figures::breaker {
 namespace {
 
 using core::BreakerVerb;
+
+constexpr const char* hangingService = "1000 s";
+constexpr const char* healthyService = "200 ms";
+
+bool isHanging(const core::World& world) {
+    return world.around.service && world.around.service->low > std::chrono::minutes(1);
+}
 
 Form::Button actionButton(const char* label, BreakerVerb verb, const std::string& argument) {
     return editButton(actionEdit({topicAction(verb), argument}, label));
@@ -167,6 +175,46 @@ double addTripMenu(Figure& figure, const Scene& scene, const Rect& row) {
             return settingActionEdit(core::Topic::info(), "trip", value);
         });
     return width;
+}
+
+void addHostSlider(Figure& figure, const Scene& scene, bool isSpeed, const Rect& track,
+                   double textSize) {
+    const core::Surroundings& settings = scene.world.around;
+    if (!settings.service) return;
+    FormField field =
+        isSpeed ? responseTimeField(*settings.service) : errorRateField(settings.errors);
+    if (isSpeed && !isHanging(scene.world)) field.choices.push_back({hangingService, ""});
+    if (isSpeed) field.choices.back().label = "hangs";
+    const auto current = std::ranges::find(field.choices, field.value, &FormField::Choice::value);
+    const char* name = isSpeed ? "service" : "errors";
+    const ItemId id{"setting", name};
+    Mark& label = addMark(figure, id.child("label"), Role::note, {track.x - 3, track.center().y});
+    label.reveals = isSpeed ? "dial.service" : "dial.errors";
+    const std::string suffix = isSpeed ? " per call" : " errors";
+    label.label("value", current->label + (isSpeed && isHanging(scene.world) ? "" : suffix), {},
+                textSize, Weight::medium, Ink::text, Anchor::end);
+    const auto set = [name, unit = isSpeed ? "" : " %"](const std::string& value) {
+        return settingActionEdit(core::Topic::info(), name, value + unit);
+    };
+    Controls* controls = scene.view.controls;
+    addSlider(figure, controls && controls->canChangeHeader ? controls : nullptr,
+              {id, track, isSpeed ? "Response time" : "Error rate"},
+              {field.choices, static_cast<std::size_t>(current - field.choices.begin()), set})
+        .reveals = isSpeed ? "dial.service" : "dial.errors";
+}
+
+void addShopControls(const Scene& scene, Controls& controls) {
+    controls["shoppers"] = {"Click to check out.", Cursor::hand, [](Point) {
+                                return Response{actionEdit(topicAction(BreakerVerb::checkout))};
+                            }};
+    const core::World& world = scene.world;
+    if (!controls.canChangeHeader || !core::isUp(world, {}) || !world.around.service) return;
+    Control& host = controls[{"server", world.setup->name({})}];
+    host.quickAction.reset();
+    host.hint = isHanging(world) ? "Click to repair it." : "Click to make it hang.";
+    host.click = [service = isHanging(world) ? healthyService : hangingService](Point) {
+        return Response{settingActionEdit(core::Topic::info(), "service", service)};
+    };
 }
 
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls) {

@@ -45,6 +45,7 @@ std::vector<Motion> planAction(const core::CallLog& log, std::size_t first, std:
         motion.effect = motion.toBreaker.then(0.35);
         motion.onward = (entry.changesState() ? motion.effect : motion.toBreaker).then(onward);
         motion.hasToken = entry.call != 0 && later % stride == 0;
+        if (entry.checkout != 0) motion = {0, {0, 0.35}, {0.35, 0}, {0.35, 0.35}};
         if (entry.call != 0) start = motion.onward.end();
         motions.push_back(motion);
     }
@@ -97,9 +98,10 @@ std::vector<Motion> planMotions(const Scene& scene) {
             motion.step = index;
             for (MotionPhase* phase : {&motion.toBreaker, &motion.effect, &motion.onward})
                 *phase = {delay + scale * phase->start, scale * phase->seconds};
-            if (!showsAll && !entry.isProbe && !scene.isSampled(entry.call))
+            if (!showsAll && !entry.isProbe && !scene.isSampled(entry.call + entry.checkout))
                 motion.hasToken = false;
-            if (motion.hasToken) arrivals[entry.call] = motion.onward.end() - step.age;
+            if (motion.hasToken && entry.call != 0)
+                arrivals[entry.call] = motion.onward.end() - step.age;
         }
     }
     return motions;
@@ -119,6 +121,7 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const double slow = lengthOf(plan);
     StepTiming timing{slow, std::min(slow, fullSpeedShare * slow + (entry.ends() ? maxWait : 0)),
                       entry.call == 0 ? ItemId() : tokenId(entry.call)};
+    if (entry.checkout != 0) timing.token = {"checkout", entry.checkout};
     timing.cues = cuesOf(events, log, first, plan);
     return timing;
 }
@@ -142,7 +145,7 @@ Scene::Scene(const core::World& source, const ViewState& state)
         breakers.push_back({core::readingOf(world, guard), log.end()});
     for (std::size_t i = log.first(); i < log.end(); ++i) {
         Shown& shown = breakers[log[i].guard];
-        if (shown.end < i) continue;
+        if (shown.end < i || log[i].checkout != 0) continue;
         if (isPending(i)) {
             shown.reading = log[i].before;
             shown.end = i;
@@ -179,8 +182,10 @@ std::vector<core::CallNumber> Scene::callsWithThreads(std::size_t limit) const {
         calls.push_back(call.number);
     for (std::size_t i = log.end() - motions.size(); i < log.end(); ++i)
         if (log[i].ends() && isPending(i)) calls.push_back(log[i].call);
-
-    if (limit > 0) calls.resize(std::min(calls.size(), std::max(limit, world.calls.size())));
+    const std::size_t checkouts = world.checkouts.running.size();
+    const std::size_t most = std::max(limit, world.calls.size() + checkouts) - checkouts;
+    if (limit > 0) calls.resize(std::min(calls.size(), most));
+    calls.resize(calls.size() + checkouts);
     return calls;
 }
 

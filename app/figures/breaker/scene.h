@@ -61,7 +61,8 @@ struct Scene {
     std::uint32_t stride() const;
     bool isSampled(core::CallNumber call) const;
     bool showsNumber(core::CallNumber call) const;
-    // The world's calls, and then those whose result is not shown yet. A limit of 0 means none.
+    // The world's calls, and then those whose result is not shown yet, and a 0 for each checkout. A
+    // limit of 0 means none.
     std::vector<core::CallNumber> callsWithThreads(std::size_t limit) const;
     // The time of the last response that the picture has shown.
     std::optional<lockstep::Time> cachedAt() const;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "figures/breaker/scene.h"
+#include "figures/breaker/shop.h"
 #include "figures/kit/legend.h"
 
 namespace lockstep::figures::breaker {
@@ -129,6 +129,8 @@ Figure legend(Size room) {
               {"Rejected", "the breaker did not let it through", sign(Kind::rejected)},
               {"No thread", "all of the caller's threads are busy", sign(Kind::starved)},
               {"Thread", "busy with a call", boxIcon({22, 22}, Ink::request, "7")},
+              {"Checkout", "needs a thread, but makes no call",
+               [](Mark& mark) { addTokenParts(mark, checkoutLook(1, 26)); }},
           }}},
         room, {.mostColumns = 2});
 }

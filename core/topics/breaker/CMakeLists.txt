@@ -6,6 +6,7 @@ add_library(lockstep_breaker STATIC
   breaker.cpp
   call_log.cpp
   calls.cpp
+  checkouts.cpp
   results.cpp
   decide.cpp
   facts.cpp

@@ -39,6 +39,10 @@ struct LogEntry {
         // An action or a timer switches a breaker, or a host goes up or down.
         switched,
         hostChanged,
+        // A request that makes no call.
+        checkoutStarted,
+        checkoutFinished,
+        checkoutFailed,
     };
 
     Kind kind = Kind::passed;
@@ -57,6 +61,8 @@ struct LogEntry {
     Reading before = {};
     State stateAfter = State::closed;
     std::uint32_t failuresAfter = 0;
+    std::uint32_t checkout = 0;  // its number, or 0 in any other entry
+    std::uint16_t thread = 0;    // of that checkout
 
     bool begins() const { return kind <= Kind::starved; }
     bool ends() const { return !begins() && kind < Kind::switched; }

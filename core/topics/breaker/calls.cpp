@@ -42,7 +42,7 @@ bool throttleLetsThrough(World& world, Throttle& throttle, CallNumber number,
 bool starves(World& world, std::uint32_t caller, CallNumber number,
              const Playing& playing) {
     const auto& threads = world.around.threads;
-    if (!threads || callsOf(world, caller) < *threads) return false;
+    if (!threads || hasFreeThread(world, caller)) return false;
     say(playing, events.noThread,
         "Call {call} fails because no thread is free. The pool of {threads} is "
         "tied up by calls that are still waiting for a response.",

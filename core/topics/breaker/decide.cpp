@@ -49,8 +49,7 @@ std::string checkDecision(const World& world, const Action& action) {
         if (!decision.callIn(world))
             return "number= must name a call in progress";
     } else if (decision.input == "call") {
-        if (world.around.threads && world.calls.size() >= *world.around.threads)
-            return "no thread is free";
+        if (!hasFreeThread(world, 0)) return "no thread is free";
     } else if (decision.input != "timer") {
         return "the input must be call, finish, fail, abandon or timer";
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "breaker/calls.h"
+#include "breaker/checkouts.h"
 #include "breaker/start.h"
 #include "breaker/topic.h"
 #include "requests/fraction.h"
@@ -85,11 +86,15 @@ void eachHost(const World& world, const Glob&,
         visit({quotedPart(world.setup->name({i}))}, {i});
 }
 
-// The same without a breaker is known only where threads are limited.
+// The same without a breaker is known only where threads are limited, and only
+// calls use them.
+bool tracksBare(const World& world) {
+    return world.around.threads && !world.around.checkouts;
+}
 void whereThreadsAreLimited(
     const World& world, const Glob&,
     FunctionRef<void(const FactNames&, const Bare&)> visit) {
-    if (world.around.threads) visit({}, world.bare);
+    if (tracksBare(world)) visit({}, world.bare);
 }
 
 Value callsUnderWay(const World& world) {
@@ -252,7 +257,9 @@ const std::vector<DeclaredGauge<World>> charts{
                     : percentOf(world.rules.failureRate);
      }},
     {"threads", "Busy threads", "calls",
-     [](const World& world) -> Number { return world.calls.size(); }},
+     [](const World& world) -> Number {
+         return world.calls.size() + world.checkouts.running.size();
+     }},
     {"passed", "Calls passed", "calls", gauge<&World::passed>},
     {"rejected", "Calls rejected", "calls", gauge<&World::rejected>},
     {"starved", "Calls without a thread", "calls", gauge<&World::starved>},
@@ -284,7 +291,7 @@ const std::vector<DeclaredGauge<World>> charts{
      }},
     {"threads-without", "Without the breaker", "calls",
      [](const World& world) -> Number {
-         if (!world.around.threads) return {};
+         if (!tracksBare(world)) return {};
          return threadsWithoutBreaker(world);
      }},
 };
@@ -308,6 +315,7 @@ FactTable<World> facts() {
           }}});
     facts.addOf(whereThreadsAreLimited, factsOfBare);
     requests::addOverallFacts<overallOf>(facts);
+    addCheckoutFacts(facts);
     return facts;
 }
 

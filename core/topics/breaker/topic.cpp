@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "breaker/checkouts.h"
 #include "breaker/corrections.h"
 #include "breaker/events.h"
 #include "breaker/start.h"
@@ -178,6 +179,11 @@ const std::vector<DeclaredDial<World>> dials{
                             requests::trafficChoices, requests::trafficSummary)
         .inHead()
         .then(startArrivals),
+    AroundDial("checkouts", &Surroundings::checkouts, {1, 100 * dialSecond},
+               "The average number of checkouts per second. Each holds one of "
+               "the first caller's threads for 300 ms, but makes no call.")
+        .inHead()
+        .then(scheduleCheckout),
 };
 
 // --- Claims -----------------------------------------------------------------
@@ -360,6 +366,7 @@ Declaration<World> Topic::declare() {
     about.flaws = flaws();
     about.protocol = protocol();
     about.eventKinds = eventsIn(events);
+    addCheckoutEvents(about);
     about.corrections = corrections();
     about.givens = givenSpecs();
     about.notes = notes();

@@ -23,6 +23,8 @@ enum class BreakerVerb : std::uint16_t {
     arrive,
     decide,
     badRequest,
+    checkout,
+    finishCheckout,
 };
 
 std::vector<DeclaredVerb<World>> verbs();
@@ -52,6 +54,11 @@ struct Topic : DeclaredTopic<Topic, World> {
         }
         if (world.arrival.running)
             visit(world.arrival, topicAction(BreakerVerb::arrive));
+        if (world.checkouts.next.running)
+            visit(world.checkouts.next, topicAction(BreakerVerb::checkout));
+        if (!world.checkouts.running.empty())
+            visit(world.checkouts.running[0].end,
+                  topicAction(BreakerVerb::finishCheckout));
         for (std::size_t i = 0; i < world.guards.size(); ++i) {
             const Timer wait = stateEnds(world, i);
             if (wait.running) visit(wait, stateEnd(world, i));

@@ -6,6 +6,7 @@
 #include "base/message.h"
 #include "base/text.h"
 #include "breaker/calls.h"
+#include "breaker/checkouts.h"
 #include "breaker/events.h"
 #include "breaker/topic.h"
 #include "kernel/number.h"
@@ -288,6 +289,8 @@ std::vector<DeclaredVerb<World>> verbs() {
                    "call N, which is in progress, with one.",
                    endOrMakeCall<Result::badRequest>,
                    noCallOrHost});
+    for (const DeclaredVerb<World>& verb : checkoutVerbs())
+        all.push_back(verb);
     return all;
 }
 

@@ -78,4 +78,14 @@ std::size_t callsOf(const World& world, std::uint32_t caller) {
                       [&](const Call& call) { return call.caller == caller; }));
 }
 
+std::size_t busyThreads(const World& world, std::uint32_t caller) {
+    return callsOf(world, caller) +
+           (caller == 0 ? world.checkouts.running.size() : 0);
+}
+
+bool hasFreeThread(const World& world, std::uint32_t caller) {
+    const auto& threads = world.around.threads;
+    return !threads || busyThreads(world, caller) < *threads;
+}
+
 }  // namespace lockstep::breaker

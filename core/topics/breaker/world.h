@@ -52,6 +52,7 @@ struct Surroundings {
     Duration lately{120'000'000};   // what it goes by
     std::uint32_t badRequests = 0;  // parts per million of calls
     bool hasBreaker = true;
+    std::optional<std::int64_t> checkouts;  // a rate, like `arrivals`
 
     bool operator==(const Surroundings&) const = default;
 };
@@ -97,6 +98,23 @@ struct Bare {
     bool operator==(const Bare&) const = default;
 };
 
+// A request that holds a thread but makes no call (checkouts.h).
+struct Checkout {
+    std::uint32_t number = 0;
+    std::uint16_t thread = 0;  // the lowest that no other checkout had
+    Timer end;
+
+    bool operator==(const Checkout&) const = default;
+};
+struct Checkouts {
+    SmallVector<Checkout, 1> running;  // oldest first
+    Timer next;
+    std::uint32_t arrived = 0;
+    std::uint32_t failed = 0;
+
+    bool operator==(const Checkouts&) const = default;
+};
+
 // Breakers between callers and a dependency, at one moment: one in all, or
 // one for each caller, for each host, or for both.
 struct World {
@@ -123,6 +141,7 @@ struct World {
     CallLog log;
     requests::LatencyLog latencyLog;
     requests::Traffic traffic;
+    Checkouts checkouts;
 
     bool operator==(const World&) const = default;
 };
@@ -148,5 +167,8 @@ bool isUp(const World& world, ServerId host);
 // How many calls a host is working on, and how many a caller waits for.
 std::size_t callsAt(const World& world, ServerId host);
 std::size_t callsOf(const World& world, std::uint32_t caller);
+// These count checkouts too.
+std::size_t busyThreads(const World& world, std::uint32_t caller);
+bool hasFreeThread(const World& world, std::uint32_t caller);
 
 }  // namespace lockstep::breaker
