@@ -33,7 +33,7 @@ scenarios:
       service 1000 s
       run 5200 ms
       expect busy-threads = 6 and checkouts-running = 0 and checkouts-failed > 0 and failed > 0
-      note "Reviews hangs. Calls time out after 3 s, but new ones take their threads, so checkouts fail too: a **cascading failure**." at caller why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
+      note "Reviews hangs. Calls time out after 3 s, but new ones take their threads, so checkouts fail too: a **cascading failure**." at caller while "dial.service = 1000 s" why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
       run 7300 ms
       service 200 ms
       run 7 s
@@ -70,7 +70,7 @@ scenarios:
       note "The next probe succeeds, so the breaker **closes**, and pages get fresh reviews again." at gate beside "With only a timeout" why "Nobody had to tell the breaker about the outage or the recovery."
       run 1 s
       expect checkouts-failed = 4
-      note "The outage and the shoppers were the same. With only a timeout, 20 checkouts failed. With a breaker too, only 4 did." at failed-checkouts show total beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
+      note "The outage and the shoppers were the same. With only a timeout, 20 checkouts failed. With a breaker too, only 4 did." at caller show total beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
       run 500 ms
       note "Those are the breaker's three states. Can you use the sliders on Reviews to make it open and close over and over?" at gate show states history sliders try "make half of the calls fail" "errors 50 %" why "A breaker trips on any three failures in a row, even if they are only bad luck."
   - name: Flaky dependency
@@ -93,7 +93,7 @@ scenarios:
       service 200 ms
       errors 40 %
       fallback on
-      note "Now Reviews is flaky: it fails 40% of its calls at random, but the rest succeed." at dependency why "The breaker sees only how calls end, so it cannot tell bad luck from an outage."
+      note "Now Reviews is flaky: it fails 40% of its calls at random, but the rest succeed." at "setting/errors" why "The breaker sees only how calls end, so it cannot tell bad luck from an outage."
       run until failures = 2
       run until failures = 0
       expect openings = 0

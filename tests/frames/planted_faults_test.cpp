@@ -123,7 +123,9 @@ TEST(PlantedFaults, TheBreakerOpensBeforeThePictureShowsIt) {
 TEST(PlantedFaults, AVideoKeepsTheTextOfItsLastSlide) {
     std::set<Check> failed;
     std::optional<std::string> first;
-    const Source video = videosOf("breaker").front();
+    const Sources videos = videosOf("breaker");
+    const Source video =
+        *std::ranges::find(videos, "video/breaker/trip-and-recover", &Source::name);
     EXPECT_EQ(video.watch([&](Frame frame) {
         if (!first && frame.run->step() > 0 && !frame.slideText.value_or("").empty())
             first = frame.slideText;
