@@ -488,7 +488,7 @@ rules:
         values: "{calls} < {needed}"
       - text: "if too many fail or are slow:"
         events: [breaker.opened]
-        if: "state.{guard} = closed"
+        if: "state.{guard} = closed or (state.{guard} = open and flaws contains closes-by-itself)"
         values: ["{failures} of {calls} failed", "{slow} of {calls} slow", "{failures} in a row", "no successful test"]
       - text: "  open"
       - text: "  start the wait"
@@ -528,7 +528,7 @@ rules:
         events: [breaker.closed]
       - text: "otherwise open again"
         events: [breaker.opened]
-        if: "state.{guard} != closed"
+        if: "state.{guard} = half-open or (state.{guard} = open and not flaws contains closes-by-itself)"
   - title: A call fails or is rejected
     code: breaker/calls#fall-back
     reason: A stale response is often more useful than an error.

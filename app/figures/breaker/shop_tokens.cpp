@@ -63,6 +63,7 @@ private:
     TokenLook lookOf(const Entry& entry) const {
         TokenLook look = tokenOf(entry, size_);
         if (entry.isProbe && entry.begins()) look.ink = Ink::candidate;
+        if (size_ < 22) look.text = {};  // no room for a number
         return look;
     }
 
