@@ -215,7 +215,7 @@ function overshoots() {
 }
 
 test('a chart shows nothing that happens after the current step', async ({ page }) => {
-    await page.goto('#/sandbox/breaker');
+    await page.goto('#/sandbox/breaker/trip-and-recover');
     await expect(item(page, 'cue')).toBeVisible();
     await page.keyboard.press('g');
     await expect(page.locator('.chart > svg').first()).toBeVisible();
