@@ -1,34 +1,99 @@
 # How the sandbox presents this topic. See app/session/sandbox/README.md for the format.
 scenarios:
-  - name: A server joins
+  - name: Adding a server
     id: a-server-joins
-    description: Keys and servers have positions on a ring, and each key belongs to the next server clockwise. Watch k2 as server D joins.
+    description: A cache gets a fourth server, first with mod N and then with a hash ring. Count the reads that reach the database.
     chart: moved
     actions: [add, remove, trace]
-    settings: [scheme, vnodes, keys]
-    panels: [ring]
+    settings: [scheme, keys]
+    panels: [cluster]
     rules: [Look up a key, A server joins, A server leaves, After any change]
     script: |
       topic ring
       servers A B C
+      seed 213111585
+      seeded on
+      scheme mod
       vnodes 1
-      keys 12
-      key-positions k1=32% k2=75% k3=48% k4=7% k5=89% k6=23% k7=81% k8=66% k9=1% k10=40% k11=58% k12=14%
-      given A at.0=44%
-      given B at.0=70%
-      given C at.0=19%
-      note "On a **hash ring**, each key belongs to the next server clockwise." at "key/k2" why "Keys and servers are hashed to positions on the same ring, so every client can calculate a key's owner." auto
-      lookup k2
-      add D 94%,auto
-      lookup k2
-      expect moved = 3
-      note "D took 3 keys, including k2, from C's arc. The other 9 keys did not have to move." at "key/k2" try "remove server A" "remove A" why "A new point changes the next server clockwise only for the keys on the arc that ends there."
+      database on
+      key-positions ann=40 bo=5 cy=14 di=23 ed=31 flo=46 gus=56 hal=66 ivy=73 jo=78 kim=87 lu=96
+      lookup ann
+      expect owner.ann = B and count(keys.* = 4) = 3
+      note "Three cache servers share twelve keys. Each key is **hashed** to a number. That number mod 3 picks its server." at formula hide database tally comparison slider offer "Add a server" why "Mod 3 is the remainder after dividing by 3, so it is always 0, 1 or 2: one value for each server."
+      add D
+      expect moved = 9 and uncached = 9 and owner.ann = A
+      note "Add server D, and mod 3 becomes mod 4. Nine keys now belong to a server that does not have them." at tally show tally offer "Read every key" why "A key stays only if its hash has the same remainder for both 3 and 4. On average, one key in four does."
+      read-all
+      expect misses = 9 and uncached = 0
+      note "Each moved key is a **cache miss**, so nine of twelve reads hit the database. That surge can overload it." at database show database why "The database is sized for the few reads that normally miss, not for three quarters of all keys at once."
+      go 0
+      branch "Hash ring"
+      scheme ring
+      expect servers = A B C and uncached = 0
+      note "Instead, bend the numbers 0 to 99 into a **ring**, and hash the servers' names onto it too." at "point/B/0" over hide owners bins database tally why "A position depends only on a name, never on how many servers there are."
+      lookup lu
+      expect owner.lu = A
+      note "A key belongs to the next server clockwise. From lu at 96, that wraps around to server A." at "key-name/lu" show owners bins why "Each server owns the arc that ends at its position, so every key has exactly one owner."
+      lookup hal
+      expect owner.hal = C
+      note "Any client with the list of servers computes the same owner: for hal, server C. Nobody needs a directory of keys." at "key-name/hal" offer "Add a server" why "All clients use the same hash function, so they build the same ring as long as their lists agree."
+      add D
+      expect moved.keys = hal ivy jo and keys.D = 3
+      note "Server D lands at 82. No other position changes, so only the three keys just before it move." at "point/D/0" why "Every other key still has the same next server clockwise."
+      expect moved = 3 and moved.mod = 0.75
+      note "That is **consistent hashing**. On average, adding the Nth server moves only 1/N of the keys." at tally show tally comparison hide bins offer "Read every key" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
+      read-all
+      expect misses = 3
+      note "Only three reads miss. Add a 100th server, and about 1% of keys would miss, against 99% with mod N." at database show bins database offer "Remove B" why "Adding the Nth server moves about 1/N of the keys on a ring. With mod N, that is the share that stays."
+      remove B
+      expect moved.keys = ann ed flo gus and keys.D = 7 and uncached = 4
+      note "Remove server B, and only its own four keys move, to the next server clockwise." at "spot/B/0" hide tally database offer "Read every key" why "B's arc merges with the next one. No other key gets a new owner."
+      read-all
+      expect misses = 4 and uncached = 0
+      note "B's cache is gone, so server D fetches those four keys from the database. The other eight are still hits." at database show database why "A cache holds only copies. Losing a server costs some misses, but no data."
+      expect keys.D = 7 and keys.C = 1
+      note "But now server D has seven keys, and server C has one. A few random positions divide a ring unevenly." at "point/D/0" hide database try "bring B back" "add B" why "Hashing does not space the servers equally, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
+  - name: Virtual nodes
+    id: virtual-nodes
+    description: Each server gets many points on the ring, so the load evens out and a lost server's keys scatter.
+    actions: [add, remove, trace]
+    settings: [vnodes, keys, scheme]
+    panels: [cluster]
+    rules: [Build the ring, Look up a key, A server joins, A server leaves, After any change]
+    script: |
+      topic ring
+      servers A B C D
+      seed 213111585
+      seeded on
+      vnodes 1
+      key-positions ann=40 bo=5 cy=14 di=23 ed=31 flo=46 gus=56 hal=66 ivy=73 jo=78 kim=87 lu=96
+      lookup ann
+      expect owner.ann = B and keys.B = 4 and keys.C = 1
+      note "With one point each, the arcs are uneven. And if server B leaves, server D inherits all of its keys." at "point/B/0" hide tally offer "Use 4 points each" why "A single arc has a single neighbor clockwise, which must take the whole load."
+      vnodes 4
+      expect count(points.* = 4) = 4
+      note "So hash each server to several points, called **virtual nodes**. A key still belongs to the next point clockwise." at "point/B/0" offer "Remove B" why "B's four points are the hashes of B_0, B_1, B_2 and B_3, so every client still builds the same ring."
+      remove B
+      expect moved = 3 and keys.A = 3 and keys.C = 3 and keys.D = 6
+      note "Remove server B again. Its arcs have different neighbors, so its three keys scatter over all three servers." at "gain/B/D" why "Each arc passes to the next point clockwise, and those points belong to different servers."
+      go 0
+      branch "1,000 keys"
+      vnodes 4
+      keys 1000
+      expect keys.A = 140 and keys.D = 430
+      note "With 1,000 keys, we see that four points are too few. Server D holds three times as many as server A." at shares over offer "Use 100 points each" why "A server's share is the sum of only four random arcs, so luck still matters."
+      vnodes 100
+      expect spread < 1.12 and count(keys.* > 220) = 4
+      note "With 100 points each, long and short arcs average out. Every server is within 12% of its fair share." at shares offer "Remove B" why "The typical imbalance shrinks with the square root of the number of points: about 10% for 100 points."
+      remove B
+      expect moved = 248 and keys.A = 313 and keys.C = 317 and keys.D = 370
+      note "Now each survivor takes about a third of B's keys. Drag the slider to see what fewer points would do." at "gain/B/D" try "go back to one point" "vnodes 1" why "B had 100 small arcs, and each went to whichever server came next. More points cost only memory and lookup time."
   - name: Find a key
     id: find-a-key
     description: Each server has three points on the ring. A lookup walks clockwise until it has found three different servers.
     actions: [add, remove, trace]
     settings: [replicas, vnodes, servers]
-    panels: [ring, shares]
+    panels: [cluster]
     rules: [Look up a key, Choose replicas]
     script: |
       topic ring
@@ -36,10 +101,14 @@ scenarios:
       vnodes 3
       replicas 3
       keys 12
-      note "To survive crashes, k6 needs **replicas** on three different servers. But each server has three points on this ring." at "key/k6" why "The next three points clockwise might belong to the same server, and one crash would then lose every replica." auto
+      note "To survive crashes, k6 needs **replicas** on three different servers. But each server has three points on this ring." at "key/k6" hide slider why "The next three points clockwise might belong to the same server, and one crash would then lose every replica."
       trace k6
+      run until lookups = 1
+      expect owner.k6 = D
+      note "The first point clockwise from k6 belongs to server D. It owns the key, and stores the first replica." at "key/k6" why "Replication does not change a key's owner. It only adds servers after it."
       run 20 s
-      note "The first three distinct servers clockwise from k6 store its replicas." at "key/k6" try "remove k6's owner" "remove D" "lookup k6" why "The lookup skips any point whose server already has a replica."
+      expect owners.k6 = D A B
+      note "The walk continues until it has three different servers: D, A and B. They are the key's **preference list**." at "key/k6" try "remove k6's owner" "remove D" "lookup k6" why "The lookup skips any point whose server already has a replica."
   - name: Add a server with mod N
     id: add-a-server-with-mod-n
     description: Going from three servers to four moves three quarters of the keys.
@@ -54,54 +123,68 @@ scenarios:
       scheme mod
       hash number
       keys 12
-      note "With **mod N**, a key's server is its hash modulo the number of servers. What happens when that number changes?" at c why "Here a key's hash is its number. For k5, 5 mod 3 = 2, which is server c, counting from 0." auto
+      note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at c why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
       lookup k5
+      expect owner.k5 = c
+      note "For k5, 5 mod 3 = 2. Counting from 0, that is server c." at "key/k5" offer "Add a server" why "Every client numbers the servers in the same order, so all of them get the same answer."
       add d
+      expect moved = 9 and keys.d = 3
+      note "Adding one server moves 9 of the 12 keys, although server d needs only 3." at d why "The other six keys move between old servers, which does nothing for the balance."
       lookup k5
-      expect moved = 9
-      note "Adding one server moved 9 of the 12 keys. A fair share for d would have taken only 3." at d try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes. For k5, 5 mod 3 = 2, but 5 mod 4 = 1."
+      expect owner.k5 = b
+      note "Now 5 mod 4 = 1, so k5 has moved from one old server to another, for no benefit." at "key/k5" try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes."
   - name: Add a server to a ring
     id: add-a-server-to-a-ring
     description: When a server joins or leaves, only the keys on its arc move.
     chart: moved
     actions: [add, remove, trace]
     settings: [scheme, vnodes, keys]
-    panels: [ring, shares]
+    panels: [cluster]
     rules: [Look up a key, A server joins, A server leaves, After any change]
     script: |
       topic ring
       servers a b c
       vnodes 1
       keys 100
-      note "Servers come and go, and every key that moves must be copied. How many of these 100 keys does one change move?" at ring-track why "Each server owns the arc that ends at its point." auto
+      note "Servers come and go, and every key that moves must be copied or fetched again. How many of these 100 keys move?" at "point/c/0" hide slider why "Each server owns the arc that ends at its point."
       add e
+      expect moved = 33 and keys.c = 3 and keys.a = 10 and keys.b = 54
+      note "Server e lands on the arc of server c, and takes 33 of its keys. The other servers lose none." at "point/e/0" why "A new point splits exactly one arc."
       add f
+      expect moved = 20 and keys.e = 13 and keys.c = 3
+      note "Server f splits that arc again. All 20 of its keys come from server e." at "point/f/0" offer "Remove e" why "These keys now reach f before they reach e."
       remove e
-      note "Server e left, and only its keys moved. Each change affected just one arc." at "point/f/0" try "add a server with mod N" "scheme mod" "add g" why "Every key outside that arc still has the same next server clockwise."
+      expect moved = 13 and keys.c = 16
+      note "Server e leaves, and its 13 keys go to server c. Each change has affected just one arc." at "point/c/0" try "add a server with mod N" "scheme mod" "add g" why "Every key outside that arc still has the same next server clockwise."
   - name: Load imbalance
     id: load-imbalance
     description: With one point per server, the shares differ widely. Virtual nodes even them out.
     actions: [add, remove, trace]
     settings: [scheme, vnodes, keys]
-    panels: [ring, shares]
+    panels: [cluster]
     rules: [Build the ring, Look up a key, A server joins, A server leaves, After any change]
     script: |
       topic ring
       servers a b c d
       vnodes 1
       keys 1000
-      note "With one random point per server, the arcs differ widely, so some servers own far more keys than others." at shares why "Hashing spreads the points at random, not at equal distances." auto
+      expect keys.b = 451 and keys.d = 47
+      note "With one random point per server, the arcs differ widely. Server b owns 451 keys, and server d only 47." at shares hide tally offer "Add a server" why "Hashing spreads the points at random, not at equal distances."
       add e
+      expect keys.b = 451 and keys.c = 25
+      note "A new server relieves only one neighbor, server c. The busiest, server b, keeps all 451 keys." at shares offer "Use 5 points each" why "A new point splits whichever arc it lands on, whether or not that server needs help."
       vnodes 5
+      expect keys.d = 341 and keys.b = 111
+      note "Five **virtual nodes** each help, but the busiest server still owns three times as many keys as the idlest." at shares offer "Use 200 points each" why "Five random arcs are too few to average out."
       vnodes 200
       expect spread < 1.3
-      note "With 200 **virtual nodes** each, the servers hold similar shares of the keys." at shares try "remove server a" "remove a" why "Each server owns many small arcs, so the long and short ones average out."
+      note "With 200 each, no server is more than 30% above the average." at shares try "remove server a" "remove a" why "Each server owns many small arcs, so the long and short ones average out."
   - name: Bounded loads
     id: bounded-loads
     description: No server may hold more than 5 of the 20 keys. A key skips any server that is already full when the key is placed.
     actions: [add, remove, trace]
     settings: [bound, scheme, keys]
-    panels: [ring, shares]
+    panels: [cluster]
     rules: [Look up a key]
     script: |
       topic ring
@@ -109,10 +192,15 @@ scenarios:
       vnodes 3
       scheme bounded
       keys 20
-      note "A long arc can overload its server. With **bounded loads**, no server may hold more than 5 of these 20 keys." at shares why "A key skips any server that is already full when the key is placed." auto
+      expect count(keys.* > 5) = 0
+      note "A long arc can overload its server. With **bounded loads**, no server may hold more than 5 of these 20 keys." at shares hide slider why "The average is 4 keys, and the bound allows 1.25 times that."
       trace k11
+      advance
+      expect keys.a = 5
+      note "The next point clockwise from k11 belongs to server a, but that server was already full." at "key/k11" why "Keys are placed one at a time, and five others reached a first."
       run 20 s
-      note "Server a was already full, so k11 went to the next server, c." at "key/k11" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
+      expect owner.k11 = c
+      note "So k11 continues clockwise to the first server that had room, server c." at "key/k11" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
 members: servers
 
 actions:
@@ -218,6 +306,9 @@ settings:
     label: Different ring for each seed
     tooltip: Hashes the servers' points with the seed, so that a sweep can sample many rings.
     when: dial.hash = xxhash64 and (dial.scheme = ring or dial.scheme = bounded)
+  - name: database
+    label: Database
+    tooltip: Treats the servers as caches, so that the first read of a moved key goes to a database.
 
 rules:
   - title: Build the ring
@@ -388,6 +479,11 @@ events:
     label: ["{key} not found", Key not found]
     causes:
       - {after: ring.written}
+  - event: ring.keys_read
+    label: ["{misses} {misses|miss|misses}", Keys read]
+    at: [database, shares, ring]
+    causes:
+      - {after: [ring.keys_moved, ring.rebalanced, ring.keys_read]}
   - {event: ring.replica_found, tell: always, say: ["Servers {all} store replicas, because they are the next servers without one.", "Server {server} stores a replica, because it is the next server without one."], why: Replicas must be on different servers to survive a crash.}
   - {event: dial.turned, at: shares}
   - {event: ring.points_passed, at: [lookup, ring, shares]}
@@ -425,7 +521,7 @@ situations:
       - "{server} joins"
       - Server joins
     say: Server {server} joins, and only the {taken} keys on its arc move.
-    why: "{server} is now their next server clockwise. Every other key keeps its owner."
+    why: "{server} is now their next server clockwise. Its position is the hash of its name, unless you place it by hand."
     at: ["point/{server}/0", "{server}"]
   - id: next-clockwise
     after: ring.owner_found
@@ -449,6 +545,10 @@ situations:
     say: Key {key} belongs to {server}, because that server has the highest score for it.
     why: Every client calculates the same scores, so all of them find the same owner.
 answers:
+  - after: ring.fetched
+    say: Key {key} has moved to {server}, which does not have it yet. The read misses, and goes to the database.
+    why: The server caches the value, so the next read of this key is a hit.
+    at: [database, "key/{key}", "{server}"]
   - after: ring.keys_moved
     if: dial.scheme = ring and flaws = none and event.left > 1 and moved = {left}
     say: Server {server} leaves, and only its own {left} keys move, each to the next server clockwise.

@@ -85,17 +85,22 @@ TEST(RingGestures, AddMoveAndLookUp) {
 TEST(RingSandbox, OpensOnARebalanceOfThreeServersWithOnePointEach) {
     const std::string scenario = Driver("topic ring").sandbox.content().scenarios[0].script.text;
     Driver user(scenario);
-    EXPECT_EQ(user.timeline().step(), 3U);
-    EXPECT_EQ(user.fact("owner.k2"), "D");
-    EXPECT_EQ(user.fact("servers"), "A B C D");
+    EXPECT_EQ(user.fact("owner.ann"), "D");
+    EXPECT_EQ(user.fact("servers"), "A C D");
     EXPECT_EQ(user.fact("points.D"), "1");
-    EXPECT_EQ(user.fact("moved"), "3");
+    EXPECT_EQ(user.fact("moved"), "4");
+    EXPECT_THAT(user.fact("positions.D"), ::testing::StartsWith("82."));
     user.click("add-node");
-    EXPECT_NE(user.fact("moved"), "0");
+    EXPECT_EQ(user.fact("servers"), "A C D E");
+}
+
+TEST(RingSandbox, AServerThatIsAddedAgainTakesBackItsKeys) {
+    const std::string scenario = Driver("topic ring").sandbox.content().scenarios[0].script.text;
+    EXPECT_EQ(Driver(scenario + "\nadd B").fact("moved.keys"), "ann ed flo gus");
 }
 
 TEST(RingGestures, WithVirtualNodesKeysMoveWhereverTheUserClicks) {
-    const std::string scenario = Driver("topic ring").sandbox.content().scenarios[1].script.text;
+    const std::string scenario = Driver("topic ring").sandbox.content().scenarios[2].script.text;
     EXPECT_NE(Driver(scenario + "\nadd E").fact("moved"), "0");
     for (int position = 0; position < 128; position += 4) {
         Driver user(scenario);

@@ -419,6 +419,35 @@ TEST(RingFigure, AMillionKeysOnAThousandServersAreDrawn) {
     EXPECT_LT(figure.marks.size(), 60u);
 }
 
+testing::ScriptedPicture clusterAfter(const std::string& lines,
+                                      std::vector<std::string> hidden = {}) {
+    figures::View view{{900, 500}, false};
+    view.panels = {"cluster"};
+    view.state.hiddenNotation = std::move(hidden);
+    return testing::ScriptedPicture(
+        "topic ring\nservers a b c\nscheme mod\nhash number\nkeys 12\ndatabase on\n" + lines, view);
+}
+
+TEST(RingCluster, AMovedKeyIsAnOutlineUntilItIsRead) {
+    const auto isOutline = [](const testing::ScriptedPicture& picture, const char* key) {
+        return picture.mark(key).find("body")->style.dash == drawing::Dash::dashed;
+    };
+    const auto moved = clusterAfter("add d");
+    EXPECT_TRUE(moved.says("9 of 12", "tally"));
+    EXPECT_TRUE(isOutline(moved, "key/k3"));
+    EXPECT_FALSE(isOutline(moved, "key/k1"));
+    const auto read = clusterAfter("add d\nread-all");
+    EXPECT_TRUE(read.says("9 misses", "database"));
+    EXPECT_EQ(countOf(read.figure, "misses/"), 4U);
+    EXPECT_FALSE(isOutline(read, "key/k3"));
+}
+
+TEST(RingCluster, ComparesAChangeWithModNUnlessThatIsHidden) {
+    const std::string lines = "scheme ring\nadd d";
+    EXPECT_TRUE(clusterAfter(lines).says("With mod N\n9 of 12", "tally"));
+    EXPECT_FALSE(clusterAfter(lines, {"comparison"}).says("With mod N", "tally"));
+}
+
 TEST(RingExpectedShare, IsNotRoundedToWholeKeys) {
     const auto after = [](const std::string& lines) {
         return lockstep::testing::ScriptedPicture("topic ring\nservers a b c d\nkeys 7\n" + lines);

@@ -2,6 +2,7 @@
 # The schemes against their papers, and what moves against theory.
 
 lockstep_test(test_ring
+  cache_test.cpp
   change_test.cpp
   claims_test.cpp
   flaws_test.cpp

@@ -52,7 +52,7 @@ public:
     }
 
     void draw() {
-        const double top = addHeading();
+        const double top = scene_.isPlain ? area_.y : addHeading();
         if (!drawAsColumns(top)) drawAsBins(top);
         if (scene_.view.controls && !hasCircle_) addGestures(figure_, scene_, {});
     }
@@ -66,7 +66,7 @@ private:
             }};
         if (kind_ != BinsKind::alone || !fitsKeyColumns(scene_, rows)) return false;
         const Rect free = addKeyColumns(figure_, scene_, rows);
-        if (hasAddButton(scene_)) addButton(grown(free, -2));
+        if (hasAddButton(scene_)) addBinButton(figure_, scene_, grown(free, -2));
         return true;
     }
 
@@ -74,12 +74,13 @@ private:
         layOutLabels();
         // The space for flights gives way if that lets the chips have names.
         const double most = fullest();
-        double air = 0.3 * (bottom_ - top);
+        double air = (scene_.isPlain ? 0.22 : 0.3) * (bottom_ - top);
         if (const double left = bottom_ - top - minChipHeight * most; left >= 22)
             air = std::min(air, left);
         air_ = std::clamp(air - 0.01, 20.0, 96.0);
         top_ = top + air_;
         chooseCell(most);
+        if (!hasCounts()) notes_.y = counts_.y;
         if (cell_)
             cell_ =
                 Size{cell_->width * widthShare(), cell_->height * (hasNames_ ? 1 : widthShare())};
@@ -94,8 +95,11 @@ private:
             addBin(i);
             addServer(i);
         }
-        if (scene_.view.needs.still && !cell_) addAllBins();
-        if (hasAddButton(scene_)) addButton(rectOf(bins_.size()));
+        if (scene_.isPlain || (scene_.view.needs.still && !cell_)) addAllBins();
+        const Rect next = rectOf(bins_.size());
+        if (hasAddButton(scene_))
+            addBinButton(figure_, scene_,
+                         scene_.isPlain ? around({next.center().x, names_.y}, {18, 18}) : next);
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
         if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
@@ -153,7 +157,7 @@ private:
         for (std::size_t i = 0; i < bins_.size(); ++i)
             all = united(all, rectOf(i));
         addMark(figure_, unusedId(figure_, "shares", "share"), Role::decoration, Layer::backdrop)
-            .add("area", Box{all, 6}, {});
+            .add("area", Box{grown(all, scene_.isPlain ? 3 : 0), 6}, {});
     }
 
     // The title is below the bins, clear of the flights. Returns the y at which those may begin.
@@ -234,6 +238,9 @@ private:
         names_.y = counts_.y - names_.stagger - (textRow + nameRow) / 2;
         bottom_ = names_.y - nameRow / 2 - 4;
     }
+
+    // A few named chips can be counted at a glance.
+    bool hasCounts() const { return !scene_.isPlain || !hasNames_ || hasReplicas(); }
 
     bool hasReplicas() const {
         return kind_ != BinsKind::bars && !scene_.view.needs.blanks &&
@@ -318,7 +325,8 @@ private:
                              names_.texts[index] + '.');
         if (bin.index != protocol::noServer) mark.of = {"server", scene_.name(bin.server)};
         const bool isFocus = bin.gained > 0 && bin.lost == 0 && !scene_.isRebalancing() && cell_;
-        mark.add("body", Box{grown(rect, 2), 6}, filled(isFocus ? Ink::lit : Ink::panel));
+        mark.add("body", Box{grown(rect, 2), 6},
+                 filled(isFocus && !scene_.isPlain ? Ink::lit : Ink::panel));
         if (scene_.view.needs.blanks || (cell_ && !scene_.hidesOwners())) return;
         const double scale = barScale() / bin.servers;
         const auto [left, landed] = shareLeftAndLanded();
@@ -381,9 +389,10 @@ private:
                 firstThatFits(countTexts(bin, keys, false),
                               pitch_ * (counts_.stagger > 0 ? staggeredWidth : 1) - 3, size::small);
         // Without the ring, questions ask students to count the chips themselves.
-        mark.label("keys", count, middleOf(counts_, count, Weight::regular), size::small,
-                   Weight::regular, Ink::text)
-            .reveals = kind_ == BinsKind::alone && cell_ ? ownerFact : "keys.SERVER";
+        if (hasCounts())
+            mark.label("keys", count, middleOf(counts_, count, Weight::regular), size::small,
+                       Weight::regular, Ink::text)
+                .reveals = kind_ == BinsKind::alone && cell_ ? ownerFact : "keys.SERVER";
         const std::string number = text::grouped(chips.replicas);
         const std::string replicas =
             firstThatFits({"+ " + counted(chips.replicas, "replica"), '+' + number},
@@ -395,20 +404,6 @@ private:
         if (note.empty()) return;
         addMuted(mark, "note", note, middleOf(notes_, note, Weight::regular)).reveals =
             notesCountLookups(scene_) ? "lookups.SERVER" : "";
-    }
-
-    void addButton(const Rect& rect) {
-        Mark& mark =
-            addMark(figure_, "add-node", Role::entry, Layer::table, rect.center(), "Add a server");
-        Control& control = (*scene_.view.controls)[mark.id];
-        control.hint = "Click to add a server.";
-        control.isButton = true;
-
-        if (scene_.progress(scene_.timing.arrive) < 1) return;
-        const Box box{around({}, {rect.width + 4, rect.height + 4}), 6};
-        mark.add("body", box, outlined(Ink::ground, Ink::line, 1.4, Dash::dashed));
-        mark.label("text", rect.width >= 36 ? "+ Add" : "+", {}, size::label, Weight::semibold,
-                   Ink::accent);
     }
 
     Figure& figure_;

@@ -121,7 +121,7 @@ private:
         const RingFace local{{}, radius};
         std::map<Symbol, Path> owned, swept, waiting;
         for (const Summary::Stretch& arc : summary_.arcs)
-            if (!scene_.view.needs.blanks && isListed(arc.owner))
+            if (!scene_.view.needs.blanks && !scene_.hides("owners") && isListed(arc.owner))
                 local.addBand(owned[arc.owner], arc.from, arc.to, -bandHalf_, bandHalf_);
         const double sweep = scene_.progress(scene_.timing.sweep);
         for (const Summary::Stretch& arc : summary_.movedArcs) {
@@ -147,7 +147,7 @@ private:
             revealing("moved", counted(summary_.movedArcCount, "arc") + " moved to a new owner."));
         moved.lit = true;
         addPaths(moved, "", swept, [&](Symbol server) { return tint(scene_.ink(server), 0.7); });
-        if (!isFrame_) addHandovers(figure_, scene_, *this, pin_ + disc_ + 7);
+        if (!isFrame_ && !scene_.isPlain) addHandovers(figure_, scene_, *this, pin_ + disc_ + 7);
     }
 
     void addZero() {
@@ -156,7 +156,10 @@ private:
             .add("line", segment(at(0, -bandHalf_), at(0, bandHalf_ + 4)),
                  stroked(Ink::muted, 1.2));
         if (isFrame_) return addPosition(0);
-        addMuted(addLabel("zero", Role::decoration, {{9, 10}, 0, disc_ + 10}), "label", "0", {});
+        const bool hasEnd = scene_.isPlain && showsPositions(scene_);
+        const std::string text = hasEnd ? std::to_string(rule().ringSize - 1) + " | 0" : "0";
+        const Size box{hasEnd ? textWidth(text, size::small) + 2 : 9, 10};
+        addMuted(addLabel("zero", Role::decoration, {box, 0, disc_ + 10}), "label", text, {});
     }
 
     // Each point, or each entry of a small Maglev table, which has its server's name beside it.
@@ -271,16 +274,20 @@ private:
         addPosition(point.point.position);
         const bool hasPosition = showsPositions(scene_) && !isFrame_;
         // Ticks have names only where students are asked to work out the owners.
-        const bool hasName = double(summary_.points.size()) <=
-                                 std::clamp(radius / 4, 16.0, double{maxNamedPoints}) &&
-                             (!hasDiscs_ || (scene_.isSetUp && hasPosition)) &&
-                             (!hasTicks_ || scene_.hidesOwners() || showsPositions(scene_));
+        const bool hasName =
+            double(summary_.points.size()) <=
+                std::clamp(radius / 4, 16.0, double{maxNamedPoints}) &&
+            (!hasDiscs_ || (scene_.isSetUp && hasPosition)) &&
+            (!hasTicks_ || (scene_.hidesOwners() && !scene_.isPlain) || showsPositions(scene_));
         if (!hasName && !hasPosition) return;
         const std::string name = elided(scene_.label(point.server), 131, size::small, Weight::bold);
         // Lessons give whole percentages. Only the editor needs the decimals.
-        const std::string position = scene_.isSetUp || isNumbered(rule())
-                                         ? positionText(point.point.position, rule())
-                                         : std::to_string(std::lround(degrees / 3.6)) + '%';
+        std::string position = scene_.isSetUp || isNumbered(rule())
+                                   ? positionText(point.point.position, rule())
+                                   : std::to_string(std::lround(degrees / 3.6)) + '%';
+        if (scene_.isPlain && hasPosition)
+            position =
+                std::to_string(protocol::positionNumber(point.point.position, rule().ringSize));
         const double second = hasName && hasPosition ? lineHeight : 0;
         const Size box{std::max(hasName ? textWidth(name, size::small, Weight::bold) : 0,
                                 hasPosition ? textWidth(position, size::small) : 0) +
@@ -294,7 +301,9 @@ private:
         if (hasName)
             mark.label("name", name, {0, -second / 2}, size::small, Weight::bold,
                        scene_.ink(point.server));
-        if (hasPosition) addMuted(mark, "position", position, {0, second / 2});
+        if (!hasPosition) return;
+        Part& number = addMuted(mark, "position", position, {0, second / 2});
+        if (scene_.isPlain) number.style.fill = scene_.ink(point.server);
     }
 
     void addKeys() {
@@ -345,8 +354,8 @@ private:
         mark.lit = move != nullptr;
         if (isLit)
             mark.add("halo", Circle{{}, size * 1.9}, outlined(Ink::lit, Ink::candidate, 0.8));
-        Part& dot = mark.add("dot", Circle{{}, size},
-                             outlined(isBlank ? Ink::muted : scene_.ink(holder), Ink::ground, 1.2));
+        const Ink ink = isBlank || scene_.hides("owners") ? Ink::muted : scene_.ink(holder);
+        Part& dot = mark.add("dot", Circle{{}, size}, outlined(ink, Ink::ground, 1.2));
         dot.reveals = ownerFact_;
         const bool isDim = isDimmed(holder, isLit) && !isWanted;
         if (isDim) dim(dot.style);
@@ -409,6 +418,7 @@ private:
             center, isFrame_ ? Size{20, 20}
                              : Size{std::clamp(width, 62.0, 180.0), width > 110 ? 60.0 : 32.0});
         clear.rects.push_back(area);
+        if (scene_.isPlain) return addRingCenter(figure_, scene_, area);
         if (!isFrame_) return addHeadline(figure_, scene_, area);
         Mark& mark = addMark(figure_, "clockwise", Role::decoration, Layer::links, center);
         if (const std::size_t points = scene_.placement().ring.size(); points > maxHandles) {

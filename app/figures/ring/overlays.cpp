@@ -4,6 +4,7 @@
 #include <bit>
 #include <cmath>
 
+#include "figures/controls.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/graph.h"
 #include "figures/ring/scene.h"
@@ -130,6 +131,8 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
     const Summary& summary = *scene.summary;
     constexpr std::size_t dots = 14;
     if (scene.progress(scene.timing.sweep) < 1) return;
+    // At rest, many arrows are only a tangle.
+    if (scene.isPlain && !scene.isRebalancing() && summary.flows.size() > 4) return;
     const std::size_t count = std::min(summary.flows.size(), maxFlows);
     const double slots = std::max(2.0, static_cast<double>(summary.bins.size())) - 1;
     // The arrows follow ownership, which can pass to a server that already has a replica.
@@ -179,6 +182,20 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
         claimMember(figure, mark.id, {"moved"}, "count-text");
         if (&one == counts.data()) claimSize(figure, mark.id, {"moved"}, summary.moved);
     }
+}
+
+void addBinButton(Figure& figure, const Scene& scene, const Rect& rect) {
+    Mark& mark =
+        addMark(figure, "add-node", Role::entry, Layer::table, rect.center(), "Add a server");
+    Control& control = (*scene.view.controls)[mark.id];
+    control.hint = "Click to add a server.";
+    control.isButton = true;
+
+    if (scene.progress(scene.timing.arrive) < 1) return;
+    const Box box{around({}, {rect.width + 4, rect.height + 4}), 6};
+    mark.add("body", box, outlined(Ink::ground, Ink::line, 1.4, Dash::dashed));
+    mark.label("text", rect.width >= 36 ? "+ Add" : "+", {}, size::label, Weight::semibold,
+               Ink::accent);
 }
 
 // Each scheme's reason: jump hash hops through the buckets, and rendezvous compares scores.

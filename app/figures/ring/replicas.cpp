@@ -95,6 +95,26 @@ Point ownerCenter(const TokenFlow& flow, const Scene& scene, protocol::KeyIndex 
     return flow.place(spot.place).center(below);
 }
 
+// A key that misses is missing until its value has come back from the database.
+bool isUncached(const Scene& scene, protocol::KeyIndex key) {
+    const protocol::Caches& caches = scene.world.caches;
+    return std::ranges::binary_search(caches.uncached, key) ||
+           (scene.isRead && scene.step.age < 0.85 &&
+            std::ranges::binary_search(caches.missed, key));
+}
+
+void outlineUncached(Figure& figure, const std::vector<ItemId>& chips) {
+    for (Mark& mark : figure.marks) {
+        if (std::ranges::count(chips, mark.id) == 0) continue;
+        mark.description += revealing(ownerFact, " It is not cached there yet.");
+        for (Part& part : mark.parts) {
+            if (part.key == "body")
+                part.style = outlined(Ink::lit, part.style.stroke.ink, 1.4, Dash::dashed);
+            if (part.key == "text") part.style.fill = Ink::text;
+        }
+    }
+}
+
 // A new replica flies out of the owner's chip, and a surplus one rises and shrinks away.
 void addMove(TokenFlow& flow, const Scene& scene, const Chips& chips, const Replica& replica,
              const std::string& key, const TokenLook& rest) {
@@ -161,6 +181,7 @@ std::vector<ChipCount> countChips(const Scene& scene, double age) {
 void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips& chips) {
     const std::vector<protocol::Stop> holders = scene.holders();
     const std::string wanted = scene.name(scene.world.lookedUp);
+    std::vector<ItemId> uncached;
     for (const Replica& replica : scene.summary->replicas) {
         const std::string key = scene.keys().names.name(replica.key);
         const Symbol server = replica.to == Symbol::none ? replica.from : replica.to;
@@ -169,7 +190,15 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
         TokenLook look = lookOf(scene, chips, key, server, replica.isOwner);
         look.isLit = replica.isOwner ? scene.summary->moves.contains(replica.key)
                                      : isFound || replica.changes();
-        if (replica.isOwner && (look.isLit || isFound)) look.fill = TokenLook::Fill::solid;
+        const bool isFetched =
+            scene.isRead && std::ranges::binary_search(scene.world.caches.missed, replica.key);
+        if (replica.isOwner && (look.isLit || isFound || isFetched))
+            look.fill = TokenLook::Fill::solid;
+        if (replica.isOwner && isUncached(scene, replica.key)) {
+            look.fill = TokenLook::Fill::hollow;
+            if (!replica.changes() || phaseOf(scene, replica).progress(scene.step.age) == 1)
+                uncached.push_back(look.id);
+        }
         look.isDimmed = scene.isFocused() ? !look.isLit
                                           : scene.picked != Symbol::none && scene.picked != server;
         if (replica.to != Symbol::none)
@@ -177,6 +206,7 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
         if (replica.changes()) addMove(flow, scene, chips, replica, key, look);
     }
     flow.draw(figure);
+    outlineUncached(figure, uncached);
     // A chip that slides within its bin needs no target.
     std::erase_if(figure.marks,
                   [](const Mark& mark) { return mark.parts.size() == 1 && mark.find("target"); });

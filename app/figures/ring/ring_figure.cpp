@@ -13,15 +13,6 @@ namespace {
 
 constexpr std::size_t maxKeysWithoutCircle = 60;
 
-bool hasCircle(const Scene& scene) {
-    const protocol::Scheme scheme = scene.world.dials.scheme;
-    if (usesRing(scheme) || scene.view.needs.still) return usesRing(scheme);
-    // Hashes that were typed are small, so they would all be at the start of a large table.
-    const bool isBunched = !scene.keys().pins.empty() && scene.placement().table.size() > maxDots;
-    return (scheme == protocol::Scheme::maglev && !isBunched) ||
-           scene.keys().size() > maxKeysWithoutCircle;
-}
-
 // A row of keys for each server, for a frame that is too low for bins.
 Panel ownerRowsPanel(const Scene& scene) {
     constexpr double pitch = 20;
@@ -70,6 +61,12 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
         if (!view.needs.miniature && (view.needs.textPanels || !hasChips))
             result.panels.push_back(detailsPanel(scene, hasChips ? Dock::right : Dock::bottom));
         result.panels.push_back(shares);
+        if (view.needs.miniature) return result;
+        result.panels.push_back(clusterPanel(scene));
+        // No other panel has the database.
+        if (!scene.world.dials.hasDatabase) return result;
+        for (Panel& panel : result.panels)
+            panel.kind = panel.name == "cluster" ? PanelKind::essential : PanelKind::extra;
         return result;
     }
     Panel owners = binsPanel(scene, "owners", BinsKind::alone);
@@ -140,6 +137,9 @@ Figure legend(Size room) {
          {"IN THE BINS",
           {{"Key", "stored on this server", chipIcon(TokenLook::Fill::soft)},
            {"Moved key", "has just moved, or was looked up", chipIcon(TokenLook::Fill::solid)},
+           {"Uncached key", "its next read goes to the database",
+            shapeIcon(Box{{-18, -10, 36, 20}, 5}, outlined(Ink::lit, ink, 1.4, Dash::dashed), "k7",
+                      Ink::text)},
            {"Replica", "another server's key; highlighted if moved or looked up",
             shapeIcon(Box{{-18, -10, 36, 20}, 5}, stroked(ink, 1, Dash::dashed), "k7", ink)},
            {"Replica number", "1 is the owner",
@@ -151,6 +151,15 @@ Figure legend(Size room) {
 }
 
 }  // namespace
+
+bool hasCircle(const Scene& scene) {
+    const protocol::Scheme scheme = scene.world.dials.scheme;
+    if (usesRing(scheme) || scene.view.needs.still) return usesRing(scheme);
+    // Hashes that were typed are small, so they would all be at the start of a large table.
+    const bool isBunched = !scene.keys().pins.empty() && scene.placement().table.size() > maxDots;
+    return (scheme == protocol::Scheme::maglev && !isBunched) ||
+           scene.keys().size() > maxKeysWithoutCircle;
+}
 
 Panel ringPanel(const Scene& scene) {
     return hasCircle(scene) ? circlePanel(scene) : binsPanel(scene, "ring", BinsKind::alone);
@@ -167,7 +176,8 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"keys.SERVER", "lookups.SERVER"},
                  .editor = ringEditor(),
                  .drawsBlanks = true,
-                 .timeStep = timeStep});
+                 .timeStep = timeStep,
+                 .notation = {"owners", "bins", "database", "tally", "comparison", "slider"}});
 }
 
 }  // namespace lockstep::figures::ring

@@ -11,6 +11,7 @@
 #include "base/stable_sort.h"
 #include "figures/kit/still_panel.h"
 #include "kernel/network_events.h"
+#include "ring/cache.h"
 #include "ring/events.h"
 #include "ring/positions.h"
 
@@ -322,7 +323,7 @@ void compareWith(const World& before, Scene& scene) {
     const bool isAlternative = scene.view.needs.still && scene.keys().size() > maxNamedKeys &&
                                world.change->kind == protocol::ChangeKind::adjusted;
     scene.isChange = world.changes > before.changes + (hasOtherKeys ? 1 : 0) &&
-                     !scene.view.needs.blanks && !isAlternative;
+                     !scene.view.needs.blanks && !isAlternative && !isFreshStart(world);
     const bool hasSamePlacement = before.placement.value == world.placement.value;
     scene.summary = summaryOf(scene.isChange || hasSamePlacement ? before : world, scene);
 }
@@ -372,13 +373,14 @@ StepTiming timeStep(const Events& events, const AnyWorld& after) {
     const auto& kinds = protocol::events;
     const auto& world = after.as<World>();
     if (hasEvent(events, kinds.keysMoved) || hasEvent(events, kinds.rebalanced)) {
-        if (world.change->kind == protocol::ChangeKind::otherKeys) return {};
+        if (world.change->kind == protocol::ChangeKind::otherKeys || isFreshStart(world)) return {};
         return {changeTiming(world, true).replicate.end(), 1.2};
     }
     for (const Event& event : events)
         if (event.kind == &network::dialTurned && world.placement->keys->size() <= maxDots &&
             world.setup->symbols.text(event.symbol("dial")) == "replicas")
             return {replicateSeconds, 1.2};
+    if (hasEvent(events, kinds.keysRead)) return {2.6, 1.2};
     if (hasEvent(events, kinds.replicasFound)) return {2.8, 0.9};
     if (hasEvent(events, kinds.searched) || hasEvent(events, kinds.pointsPassed) ||
         hasEvent(events, kinds.replicaFound))
@@ -392,6 +394,8 @@ Scene sceneOf(const Moment& moment, const ViewState& view, bool isSetUp) {
     Scene scene{world, view, view.reserved.atLeast(sizesOf(*moment.after)), isSetUp};
     scene.isLookup = before.lookups != world.lookups ||
                      (before.trace != world.trace && world.trace.key != Symbol::none);
+    scene.isRead = before.caches.reads != world.caches.reads &&
+                   (!scene.isLookup || !world.caches.missed.empty());
     if (scene.isLookup && !view.needs.blanks) scene.stops = protocol::stopsSoFar(world);
     if (world.trace.stops > 0) scene.oldStops = world.trace.stops - 1;
     for (std::size_t i = 0; !view.selectedServer.empty() && i < world.members.size(); ++i)
@@ -413,6 +417,15 @@ Scene sceneOf(const Moment& moment, const ViewState& view, bool isSetUp) {
     if (step && step->age < step->seconds)
         scene.step.age = step->age / step->seconds * scene.timing.replicate.end();
     if (scene.summary->lateReplicas == 0) scene.timing.replicate.seconds = 0;
+    return scene;
+}
+
+// Once many keys have followed a new setting, only their shares are of interest.
+Scene plainScene(Scene scene) {
+    scene.isPlain = true;
+    if (scene.world.change->kind == protocol::ChangeKind::adjusted && !scene.isRebalancing() &&
+        (scene.keys().size() > maxNamedKeys || scene.sizes.extraPoints > 0))
+        compareWith(scene.world, scene);
     return scene;
 }
 

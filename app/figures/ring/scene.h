@@ -2,6 +2,7 @@
 // One description of a step, from which the ring and the bins are drawn in every rendering.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <functional>
 #include <map>
@@ -135,6 +136,8 @@ struct Scene {
     bool isSetUp = false;
     bool isChange = false;  // keys have moved, or could have
     bool isLookup = false;
+    bool isRead = false;   // of every key, or of one that misses its cache
+    bool isPlain = false;  // without headings and statistics, because a callout explains it
     Symbol picked{};
     std::vector<protocol::Stop> stops = {};
     std::size_t oldStops = 0;  // before this step
@@ -155,6 +158,10 @@ struct Scene {
     Ink ink(Symbol server) const;
     Ink ink(protocol::ServerIndex server) const { return ink(symbol(server)); }
 
+    bool hides(std::string_view notation) const {
+        return isPlain && std::ranges::count(view.hiddenNotation, notation) > 0;
+    }
+
     double progress(MotionPhase phase) const { return isChange ? phase.progress(step.age) : 1; }
     bool isRebalancing() const { return progress(timing.replicate) < 1; }
     bool hasMoves() const { return summary->moved + summary->lateReplicas > 0; }
@@ -171,6 +178,8 @@ struct Scene {
     bool hidesOwners() const { return !placement().ring.empty() && placement().ring.size() <= 12; }
 };
 Scene sceneOf(const Moment& moment, const ViewState& view, bool isSetUp = false);
+// The same step for the panel `cluster`.
+Scene plainScene(Scene scene);
 // A ring inside another topic, at rest. It shows the lookup of `world`, if there is one.
 Scene sceneAtRest(const protocol::World& before, const protocol::World& world);
 
@@ -198,11 +207,16 @@ std::vector<double> fixedSlots(const Scene& scene);
 // The summary's points. On a lesson page, those of servers that left earlier have neither end.
 std::vector<Summary::Point> withFormerPoints(const Scene& scene);
 
+bool hasCircle(const Scene& scene);
 Panel circlePanel(const Scene& scene);
 enum class BinsKind : std::uint8_t { besideRing, alone, bars };
 Panel binsPanel(const Scene& scene, const char* name, BinsKind kind);
 // The circle, or the bins if the circle would show nothing of use.
 Panel ringPanel(const Scene& scene);
+// The ring and the bins in one picture, with the database if there is one.
+Panel clusterPanel(const Scene& scene);
+// The slider for virtual nodes, or else the headline.
+void addRingCenter(Figure& figure, const Scene& scene, const Rect& area);
 // The route of a lookup, or else what the last change moved.
 Panel detailsPanel(const Scene& scene, Dock dock);
 
@@ -239,6 +253,7 @@ struct BinRow {
     double air = 0;  // above the bins
 };
 void addFlows(Figure& figure, const Scene& scene, const BinRow& row);
+void addBinButton(Figure& figure, const Scene& scene, const Rect& rect);
 void addPick(Figure& figure, const Scene& scene, const BinRow& row);
 
 // A holder's number in a disc of its ink: the owner is 1, and the other replicas follow.

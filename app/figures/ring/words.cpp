@@ -339,11 +339,16 @@ double keysThatHidePositions(const Scene& scene) {
     return points == scene.size() && !hasVirtualNodes(scene) ? textbookSize + 1 : 0;
 }
 
-bool showsPositions(const Scene& scene) { return scene.sizes.keys < keysThatHidePositions(scene); }
+bool showsPositions(const Scene& scene) {
+    if (!scene.isPlain) return scene.sizes.keys < keysThatHidePositions(scene);
+    return !scene.keys().pins.empty() && scene.size() <= maxBins && !hasVirtualNodes(scene);
+}
 
 std::string keyCaption(const Scene& scene, const std::string& key) {
     const auto pin = scene.keys().pins.find(key);
     const bool hasRing = usesRing(scene.world.dials.scheme);
+    if (scene.isPlain && pin != scene.keys().pins.end())
+        return scene.label(key) + ' ' + std::to_string(scene.keys().hashOf(key));
     if (pin == scene.keys().pins.end() ||
         (hasRing && (!showsPositions(scene) || scene.view.needs.still)))
         return scene.label(key);
@@ -403,7 +408,7 @@ std::vector<std::string> countTexts(const Summary::Bin& bin, std::size_t keys, b
 bool notesCountLookups(const Scene& scene) {
     const Scheme scheme = scene.world.dials.scheme;
     const auto isWeighted = [](const protocol::Member& member) { return member.weight != 1; };
-    return scene.world.lookups > 1 && !scene.isChange && scheme != Scheme::mod &&
+    return scene.world.lookups > 1 && !scene.isChange && !scene.isPlain && scheme != Scheme::mod &&
            scheme != Scheme::jump && scheme != Scheme::bounded &&
            std::none_of(scene.world.members.begin(), scene.world.members.end(), isWeighted);
 }

@@ -8,6 +8,7 @@ find_path(LOCKSTEP_XXHASH_HEADERS xxhash.h REQUIRED)
 
 lockstep_optimise(2)
 add_library(lockstep_ring STATIC
+  cache.cpp
   change.cpp
   change_narration.cpp
   claims.cpp

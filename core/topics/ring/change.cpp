@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "ring/cache.h"
 #include "ring/change_narration.h"
 #include "ring/flaw_narration.h"
 #include "ring/positions.h"
@@ -132,6 +133,7 @@ void replace(World& world, const World& past, Placement next, Change change) {
     noteMoves(world, past, change);
     world.change = {std::make_shared<const Change>(std::move(change))};
     ++world.changes;
+    updateCaches(world, past);
 }
 
 // Whether the others' points stay when one server comes or goes, so that the

@@ -45,6 +45,9 @@ struct EventKinds {
                      {subject("key"), "server", "servers"},
                      Weight::milestone,
                      Glyph::warning};
+    EventKind keysRead{
+        "ring.keys_read", {"misses", "keys"}, Weight::milestone, Glyph::check};
+    EventKind fetched{"ring.fetched", {subject("key"), "server"}};
 
     // Only with a flaw.
     EventKind virtualNodesIgnored{"ring.virtual_nodes_ignored"};

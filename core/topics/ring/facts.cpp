@@ -87,6 +87,7 @@ void whole(const World& world, const Glob& glob,
 bool movedFew(const World& world) {
     return world.change->moved.size() <= fewKeys;
 }
+bool hasDatabase(const World& world) { return world.dials.hasDatabase; }
 bool hasSmallTable(const World& world) {
     return world.placement->table.size() <= smallTable;
 }
@@ -204,6 +205,20 @@ void addPositionFacts(FactTable<World>& facts) {
                   "The positions of SERVER's points.", serverPositions}});
 }
 
+void addCacheFacts(FactTable<World>& facts) {
+    facts.addOf(whole<hasDatabase>,
+                {{"uncached", number, "",
+                  "Number of keys that their owners have not cached yet.",
+                  [](const World&, const World& world) -> Value {
+                      return std::uint64_t{world.caches.uncached.size()};
+                  }},
+                 {"misses", number, "",
+                  "Number of cache misses in the latest lookup or read-all.",
+                  [](const World&, const World& world) -> Value {
+                      return std::uint64_t{world.caches.missed.size()};
+                  }}});
+}
+
 void addFactsOfServers(FactTable<World>& facts) {
     facts.addOf(
         eachServer,
@@ -231,6 +246,7 @@ void addFactsOfServers(FactTable<World>& facts) {
              held<&Holding::collisions>},
         });
     addPositionFacts(facts);
+    addCacheFacts(facts);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ring/lookup.h"
 
+#include "ring/cache.h"
 #include "ring/events.h"
 #include "ring/lookup_narration.h"
 #include "ring/schemes.h"
@@ -65,6 +66,7 @@ std::vector<Stop> wholeRoute(const World& world) {
 
 void countAnswer(World& world, ServerIndex owner, const Playing& playing) {
     if (playing.events) reportRead(world, owner, playing);
+    readThroughCache(world, playing);
     ++world.lookups;
     ++world.members[owner].lookups;
 }

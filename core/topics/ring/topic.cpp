@@ -118,6 +118,10 @@ std::vector<DeclaredDial<World>> dials() {
              "Whether xxHash64 uses the seed for the servers' points, so that "
              "each seed gives a different ring.")
             .inHead(),
+        Dial("database", &Dials::hasDatabase, "off on",
+             "Whether the servers are caches in front of a database, so that "
+             "the first read of a moved key is a miss.")
+            .inHead(),
     };
 }
 

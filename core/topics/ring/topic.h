@@ -15,7 +15,8 @@ enum class RingVerb : std::uint16_t {
     advance,
     addAt,
     move,
-    write
+    write,
+    readAll
 };
 
 std::vector<DeclaredVerb<World>> verbs();

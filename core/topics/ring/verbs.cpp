@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/message.h"
 #include "kernel/number.h"
+#include "ring/cache.h"
 #include "ring/change.h"
 #include "ring/lookup.h"
 #include "ring/positions.h"
@@ -295,6 +296,7 @@ std::vector<DeclaredVerb<World>> verbs() {
              return "no lookup is in progress";
          }},
         writeVerb(),
+        readAllVerb(),
     };
 }
 

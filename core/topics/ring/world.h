@@ -41,6 +41,7 @@ struct Dials {
     std::uint32_t ringSize = defaultRingSize;
     Symbol keyPositions{};  // "alice=12 bob=40"
     bool isSeeded = false;
+    bool hasDatabase = false;
 
     bool operator==(const Dials&) const = default;
 };
@@ -116,6 +117,15 @@ struct Write {
     bool operator==(const Write&) const = default;
 };
 
+// What the servers lack, if they are caches in front of a database.
+struct Caches {
+    std::vector<KeyIndex> uncached;  // by their owners, in ascending order
+    std::vector<KeyIndex> missed;    // by the latest read, likewise
+    std::uint64_t reads = 0;
+
+    bool operator==(const Caches&) const = default;
+};
+
 // Servers, keys and who holds which at one moment.
 struct World {
     Cluster<NoMessage> cluster;
@@ -132,6 +142,7 @@ struct World {
     Shared<Change> change;
     Derived<Placement> placement;
     Write write;
+    Caches caches;
 
     bool has(Flaw flaw) const { return flaws.has(flaw); }
 
