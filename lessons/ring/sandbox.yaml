@@ -33,10 +33,10 @@ scenarios:
       note "Instead, bend the numbers 0 to 99 into a **ring**, and hash the servers' names onto it too." at "point/B/0" over hide owners bins database tally why "A position depends only on a name, never on how many servers there are."
       lookup lu
       expect owner.lu = A
-      note "A key belongs to the next server clockwise. From lu at 96, that wraps around to server A." at "key-name/lu" show owners bins why "Each server owns the arc that ends at its position, so every key has exactly one owner."
+      note "A key belongs to the next server clockwise. From lu at 96, that wraps around to server A." at "key/lu" show owners bins why "Each server owns the arc that ends at its position, so every key has exactly one owner."
       lookup hal
       expect owner.hal = C
-      note "Any client with the list of servers computes the same owner: for hal, server C. Nobody needs a directory of keys." at "key-name/hal" offer "Add a server" why "All clients use the same hash function, so they build the same ring as long as their lists agree."
+      note "Any client with the list of servers computes the same owner: for hal, server C. Nobody needs a directory of keys." at "key/hal" offer "Add a server" why "All clients use the same hash function, so they build the same ring as long as their lists agree."
       add D
       expect moved.keys = hal ivy jo and keys.D = 3
       note "Server D lands at 82. No other position changes, so only the three keys just before it move." at "point/D/0" why "Every other key still has the same next server clockwise."
@@ -69,13 +69,13 @@ scenarios:
       key-positions ann=40 bo=5 cy=14 di=23 ed=31 flo=46 gus=56 hal=66 ivy=73 jo=78 kim=87 lu=96
       lookup ann
       expect owner.ann = B and keys.B = 4 and keys.C = 1
-      note "With one point each, the arcs are uneven. And if server B leaves, server D inherits all of its keys." at "point/B/0" hide tally offer "Use 4 points each" why "A single arc has a single neighbor clockwise, which must take the whole load."
+      note "With one point each, the arcs are uneven. And if server B leaves, server D inherits all of its keys." at "point/D/0" hide tally offer "Use 4 points each" why "A single arc has a single neighbor clockwise, which must take the whole load."
       vnodes 4
       expect count(points.* = 4) = 4
-      note "So hash each server to several points, called **virtual nodes**. A key still belongs to the next point clockwise." at "point/B/0" offer "Remove B" why "B's four points are the hashes of B_0, B_1, B_2 and B_3, so every client still builds the same ring."
+      note "So hash each server to several points, called **virtual nodes**. A key still belongs to the next point clockwise." at "key/hal" offer "Remove B" why "B's four points are the hashes of B_0, B_1, B_2 and B_3, so every client still builds the same ring."
       remove B
       expect moved = 3 and keys.A = 3 and keys.C = 3 and keys.D = 6
-      note "Remove server B again. Its arcs have different neighbors, so its three keys scatter over all three servers." at "gain/B/D" why "Each arc passes to the next point clockwise, and those points belong to different servers."
+      note "Now remove server B. Its arcs have different neighbors, so its three keys scatter over all three servers." at shares why "Each arc passes to the next point clockwise, and those points belong to different servers."
       go 0
       branch "1,000 keys"
       vnodes 4
@@ -87,7 +87,8 @@ scenarios:
       note "With 100 points each, long and short arcs average out. Every server is within 12% of its fair share." at shares offer "Remove B" why "The typical imbalance shrinks with the square root of the number of points: about 10% for 100 points."
       remove B
       expect moved = 248 and keys.A = 313 and keys.C = 317 and keys.D = 370
-      note "Now each survivor takes about a third of B's keys. Drag the slider to see what fewer points would do." at "gain/B/D" try "go back to one point" "vnodes 1" why "B had 100 small arcs, and each went to whichever server came next. More points cost only memory and lookup time."
+      note "When server B leaves now, each survivor takes about a third of its keys." at shares why "B had 100 small arcs, and each went to whichever server came next."
+      note "Points cost only a little memory, so real caches often use 100 or more. Drag the slider to compare." at ring try "go back to one point" "vnodes 1" why "Every client keeps all the points in a sorted list. Ketama, a common scheme for memcached, gives each server 160."
   - name: Find a key
     id: find-a-key
     description: Each server has three points on the ring. A lookup walks clockwise until it has found three different servers.
@@ -197,10 +198,10 @@ scenarios:
       trace k11
       advance
       expect keys.a = 5
-      note "The next point clockwise from k11 belongs to server a, but that server was already full." at "key/k11" why "Keys are placed one at a time, and five others reached a first."
+      note "The next point clockwise from k11 belongs to server a, but that server was already full." at "box/a" why "Keys are placed one at a time, and five others reached a first."
       run 20 s
       expect owner.k11 = c
-      note "So k11 continues clockwise to the first server that had room, server c." at "key/k11" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
+      note "So k11 continues clockwise to the first server that had room, server c." at "box/c" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
 members: servers
 
 actions:

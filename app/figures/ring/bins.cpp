@@ -156,6 +156,8 @@ private:
         Rect all;
         for (std::size_t i = 0; i < bins_.size(); ++i)
             all = united(all, rectOf(i));
+        if (scene_.isPlain && !summary_.flows.empty())
+            all = {all.x, all.y - air_, all.width, all.height + air_};
         addMark(figure_, unusedId(figure_, "shares", "share"), Role::decoration, Layer::backdrop)
             .add("area", Box{grown(all, scene_.isPlain ? 3 : 0), 6}, {});
     }

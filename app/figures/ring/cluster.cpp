@@ -79,12 +79,15 @@ void addRemainder(Figure& figure, const Scene& scene, const Rect& area) {
     addFormula(mark, scene, key, row, scene.size(), scene.symbol(owner));
 }
 
+bool hasTally(const Scene& scene) {
+    return scene.isChange && !scene.isRebalancing() && scene.size() > 0 &&
+           scene.world.change->kind != ChangeKind::adjusted && !scene.hides("tally");
+}
+
 // The keys that the last change moved. If a server came or went, mod N's result is beside them.
 void addTally(Figure& figure, const Scene& scene, const Rect& area) {
     const protocol::Change& change = *scene.world.change;
-    if (!scene.isChange || scene.isRebalancing() || scene.size() == 0 ||
-        change.kind == ChangeKind::adjusted || scene.hides("tally"))
-        return;
+    if (!hasTally(scene)) return;
     const Scheme scheme = scene.world.dials.scheme;
     const bool isResize = change.kind == ChangeKind::added || change.kind == ChangeKind::removed;
     std::vector<std::pair<std::string, std::uint64_t>> results;
@@ -214,10 +217,16 @@ void drawCluster(Figure& figure, const Scene& scene, const Rect& area) {
         addTally(figure, scene, {x, area.y, right, 60});
         return addServers(figure, scene, {x, area.y + tally, right, area.height - tally});
     }
-    // There is room for either the ring or the bins.
-    if (hasCircle(scene) && !scene.isRead) return addRule(figure, scene, area);
-    const double above = hasCircle(scene) ? 0 : formulaRow + 4;
-    if (above > 0) addRule(figure, scene, {area.x, area.y, area.width, formulaRow});
+    // There is room only for the part that says the most about this step.
+    if (scene.hides("bins") && hasTally(scene)) return addTally(figure, scene, area);
+    const bool hasManyKeys = scene.keys().size() > maxDots;
+    if (hasCircle(scene) && !hasManyKeys && !scene.isRead) return addRule(figure, scene, area);
+    const double above = hasManyKeys ? 64 : formulaRow + 4;
+    if (hasManyKeys) {
+        addRingCenter(figure, scene, {area.center().x - 100, area.y, 200, above});
+    } else if (!hasCircle(scene)) {
+        addRule(figure, scene, {area.x, area.y, area.width, formulaRow});
+    }
     addServers(figure, scene, {area.x, area.y + above, area.width, area.height - above});
 }
 
@@ -238,7 +247,7 @@ void addRingCenter(Figure& figure, const Scene& scene, const Rect& area) {
     const bool hasFixedPoints = dials.hash == protocol::HashKind::crc32 ||
                                 dials.hash == protocol::HashKind::md5Ketama ||
                                 scene.world.has(protocol::Flaw::noVirtualNodes);
-    if (area.width < 130 || !usesRing(dials.scheme) || !scene.placement().ring.sorted() ||
+    if (area.width < 96 || !usesRing(dials.scheme) || !scene.placement().ring.sorted() ||
         hasFixedPoints)
         return addHeadline(figure, scene, area);
     if (scene.hides("slider")) return;
