@@ -1,26 +1,172 @@
 scenarios:
   - name: One slow server
     id: one-slow-server
-    description: Round robin sends requests to the three servers in turn, but server b takes three times as long to finish each one.
+    description: Round robin shares requests equally, until one server slows down. Least connections then handles the same requests.
     chart: queue
+    actions: [add, crash, slow]
+    settings: [policy, arrivals, servers]
+    panels: [queues]
+    rules: [A request arrives, A server receives a request, A request ends]
+    script: |
+      topic balance
+      servers A
+      seed 4
+      arrivals 6
+      service 300 ms
+      branch "Round robin"
+      run until queue.A >= 10
+      note "One server cannot keep up. Each dot is a request, and it turns red as it waits." at requests/A hide balancer algorithm scores capacity shares speed latency offer "Add two servers" why "Six requests arrive each second, but at 300 ms each, the server finishes only 3.3."
+      add B
+      add C
+      run until picks.C = 1
+      note "A **load balancer** shares the requests among three servers. **Round robin** takes turns: A, B, C." at balancer show balancer algorithm hide rates while "dial.policy = round-robin" why "Clients use one address, and the load balancer picks a server for each request."
+      run until queue.A = 0
+      expect count(queue.* = 0) = 3
+      note "A's queue is gone, and all three keep up. Now drag B's speed down." at B show rates capacity speed offer "Slow B down" why "Each server gets a third of the requests, which is less than it can finish."
+      slow B x3
+      run until queue.B >= 10
+      expect queue.A = 0 and queue.C = 0
+      note "Slow B still gets every third request. Its queue keeps growing, while A and C have time to spare." at B hide capacity why "Round robin only counts turns. It never looks at how busy a server is."
+      run 4 s
+      go server.slowed
+      branch "Counting requests"
+      policy least-connections
+      run until requests = 55 and active.C = 0
+      expect active.A = 1 and active.B = 2
+      note "The same requests again, with **least connections**. The balancer counts each server's unfinished requests." at score/A over show scores hide rates why "It needs no reports from the servers, because every request and every reply passes through it."
+      run until requests = 56
+      expect active.C = 1
+      note "A request goes to the server with the fewest. C had none, so it gets this one." at score/C why "If several servers have the same count, they take turns."
+      run until active.A = 0
+      expect active.B = 2
+      note "A reply lowers the count. B replies slowly, so its count stays high and it is picked less often." at B why "The load balancer never measures speed. The counts alone steer requests away from a slow server."
+      go 0
+      branch "Least connections"
+      policy least-connections
+      run until queue.A >= 10
+      note "Now compare the two algorithms on the whole run. With only one server, they behave the same." at A over beside "Round robin" hide algorithm scores speed offer "Add two servers" why "Arrival times do not depend on the algorithm, so both lanes get the same requests."
+      add B
+      add C
+      note "With three equally fast servers, either algorithm clears the queue." at A beside "Round robin" while "dial.policy = least-connections" why "While the servers are equally fast, equal turns are a good choice."
+      run 5249208 us
+      slow B x3
+      expect count(queue.* >= 2) = 0
+      note "Now B slows down in both lanes. Only least connections sends it fewer requests." at B beside "Round robin" while "dial.policy = least-connections" why "B's requests stay open longer, so its count is seldom the lowest."
+      run until requests = 130
+      expect queue.B < 3
+      note "**Latency** is the time from request to reply. It stays low when A and C take more." at latency beside "Round robin" show shares latency try "crash B" "crash B" why "Both lanes have the same requests and servers. Each bar is the latency of one reply, including its wait in the queue."
+      go "Round robin"
+  - name: Weighted servers
+    id: weighted-servers
+    description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.
+    actions: [weight, slow, crash]
+    settings: [policy, arrivals, servers]
+    panels: [queues]
+    rules: [A request arrives, A server receives a request, A request ends]
+    script: |
+      topic balance
+      servers A:3 B:1 C:1
+      seed 4
+      arrivals 4.5
+      service 900 ms
+      given A speed=3
+      run 18 s
+      expect queue.A = 0 and queue.B > 5 and queue.C > 5
+      note "A is three times as fast as B and C. With equal turns, B and C fall behind while A has time to spare." at A hide shares speed why "Together, the servers could finish 5.6 requests a second, and only 4.5 arrive."
+      go 0
+      branch "Weighted round robin"
+      policy smooth-weighted-round-robin
+      expect current.A = 0 and current.B = 0 and current.C = 0
+      note "**Weighted round robin** gives each server a **weight** to match its capacity, and a score that starts at 0." at A over hide rates latency why "An operator sets the weights. This is the smooth version of the algorithm, which nginx uses."
+      run until requests = 1
+      expect picks = A
+      note "For each request, every score grows by its server's weight. The highest score wins: A." at score/A why "A score measures how far a server has fallen behind its share of the requests."
+      run until requests = 2
+      expect picks = A B
+      note "A winner pays the total weight, 5, so A fell to −2. Now B ties with C, and comes first." at score/B why "Each pick adds 5 to the scores and subtracts 5, so their sum returns to 0."
+      run until requests = 3
+      expect picks = A B A
+      note "A gains 3 each time, so it is soon ahead again." at score/A why "The higher a server's weight, the sooner it recovers from a win."
+      run until requests = 4
+      expect picks = A B A C
+      note "C has gained 1 four times without paying, so its turn has come." at score/C why "A score keeps growing until its server wins, so no server is left out."
+      run until requests = 5
+      expect picks = A B A C A and current.A = 0 and current.B = 0 and current.C = 0
+      note "Once A pays, all scores are 0 again. The cycle A, B, A, C, A repeats." at score/A why "Sending A, A, A, B, C would give the same shares, but A's requests would come in bursts."
+      run 17 s
+      expect count(queue.* >= 3) = 0
+      note "With shares that match their speeds, all three keep up and latency stays low. But fixed weights cannot adapt to a slowdown." at latency show shares latency try "slow A down" "slow A x3" why "Weights describe the capacity that you expect. Least connections reacts to the load that it sees."
+  - name: A server fails fast
+    id: a-server-crashes
+    description: A crashed server refuses requests at once, so least connections sends it more of them, until health checks remove it.
+    chart: lost
+    actions: [request, crash]
+    settings: [health-check, max-fails, next-server]
+    panels: [queues]
+    rules: [A request arrives, A server receives a request, A request ends, Active health checks]
+    script: |
+      topic balance
+      servers A B C
+      policy least-connections
+      seed 7
+      arrivals 5
+      workers 3
+      service 900 ms
+      max-fails 0
+      run until requests = 13
+      expect count(active.* = 1) = 3
+      note "Least connections assumes that a server with few requests has room for more. Now click B to crash it." at B hide rates shares speed latency offer "Crash B" why "Each of these servers can work on three requests at once. The load balancer is set to ignore failed requests."
+      crash B
+      run until failed.B = 2
+      expect active.B = 0
+      note "B refuses each request at once. It **fails fast**, so its count stays at 0." at B why "An error ends a request just as a successful reply does, only sooner."
+      run until requests = 45
+      expect failed.B > 20
+      note "Broken B always looks idle, so it attracts most of the traffic. All of those requests fail." at B show shares offer "Add health checks" why "Round robin would lose only a third. A server that swallows traffic like this is called a black hole."
+      health-check 1 s
+      run 1 s
+      expect health.B = up
+      note "A **health check** tests each server every second. B fails its first, but one failure could be a glitch." at B why "Removing a server after a single missed check would make it flap in and out of the pool."
+      run until health.B = checked-down
+      note "After three failed checks in a row, the balancer takes B out of rotation." at B why "More frequent checks or a lower threshold would find a crash sooner, at the risk of false alarms."
+      run 8 s
+      expect health.B = checked-down and active.B = 0
+      note "A and C now share the traffic, and no more requests fail. The checks continue, so B can return." at B try "restart B" "restart B" why "This works only because A and C have enough spare capacity for B's share."
+  - name: Power of two choices
+    id: power-of-two-choices
+    description: Random picks leave some servers idle and others with long queues. Comparing just two servers evens them out.
+    chart: active
     actions: [request, slow, crash]
     settings: [policy, arrivals, servers]
     panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance
-      servers a b c
-      seed 6
-      arrivals 6
-      service 150..450 ms
-      given b slow=3
-      note "**Round robin** gives the servers equal turns, but server b is three times slower." at b hide totals why "The load balancer only counts turns. It does not check how busy a server is." auto
-      run until queue.b >= 12
-      expect queue.a < 4 and queue.c < 4
-      note "Round robin ignores load, so requests pile up at slow server b." at b try "least connections" "policy least-connections" why "Server b gets a third of the requests, which is more than it can finish."
+      servers A B C D E F G H
+      policy random
+      seed 7
+      arrivals 7.5
+      service 900 ms
+      run until requests = 20
+      note "With many balancers, none knows every server's load. The simplest answer is to pick a server at random." at balancer hide rates shares speed latency while "dial.policy = random" why "If they all used the same outdated counts, they would all rush to the same server. One balancer is shown here."
+      run until requests = 147
+      expect active.C = 6 and active.H = 6 and active.D = 0 and active.G = 0 and overall.p99 > 5 s
+      note "The servers are identical, but luck is uneven. C and H have long queues, while D and G are idle." at H show latency why "A random pick is as likely to hit the busiest server as an idle one."
+      go 0
+      branch "Two random choices"
+      policy two-choices
+      run until requests = 16
+      expect active.H = 2 and active.B = 1
+      note "Now the balancer picks two servers at random, here B and H. The less busy one gets the request." at B over hide latency why "It needs the load of only two servers, however large the pool is."
+      run until requests = 29
+      expect active.H = 0 and active.D = 2 and active.A = 2
+      note "This pair, A and D, misses idle H. But it still avoids the busier of the two." at D why "A long queue grows only if the other server in the pair is at least as busy, which is rare."
+      run until requests = 147
+      expect count(active.* > 3) = 0 and overall.p99 < 2500 ms
+      note "The worst latency is more than halved. This is the **power of two choices**." at latency show latency try "compare three" "choices 3" why "The requests were the same. The second choice makes long queues exponentially rarer. A third helps much less."
   - name: Least connections
     id: least-connections
-    description: With the same traffic and the same slow server, the load balancer picks the server with the fewest open requests.
+    description: Server B is three times as slow as the others, and the load balancer picks the server with the fewest open requests.
     chart: queue
     actions: [request, slow, crash]
     settings: [policy, arrivals, servers]
@@ -28,114 +174,67 @@ scenarios:
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance
-      servers a b c
+      servers A B C
       policy least-connections
       seed 6
       arrivals 6
       service 150..450 ms
-      given b slow=3
-      note "Server b is three times as slow as the others. **Least connections** picks the server with the fewest open requests." at balancer why "The load balancer cannot see a server's speed, but it can count the requests that have not finished." auto
+      given B slow=3
+      note "B is three times as slow as the others. **Least connections** picks the server with the fewest open requests." at balancer hide shares latency while "dial.policy = least-connections" why "The load balancer cannot see a server's speed, but it can count the requests that have not finished."
       run 12 s
-      expect picks.b < picks.a and picks.b < picks.c and queue.b < 3
-      note "Slow server b got the fewest requests, so its queue stayed short." at b try "switch to round robin" "policy round-robin" why "A slow server keeps its requests open longer, so it is less often the least busy."
-  - name: Weighted servers
-    id: weighted-servers
-    description: Server a is three times as fast and has weight 3. Smooth weighted round robin spreads out its turns.
-    actions: [weight, slow, crash]
-    settings: [policy, arrivals, servers]
-    panels: [servers, totals]
-    rules: [A request arrives, A server receives a request, A request ends]
-    script: |
-      topic balance
-      servers a:3 b:1 c:1
-      policy smooth-weighted-round-robin
-      arrivals 4
-      service 600..1200 ms
-      given a speed=3
-      note "Server a is three times as fast, so equal turns would waste it. It has a **weight** of 3." at a why "Weighted round robin gives each server turns in proportion to its weight." auto
-      run until requests = 45
-      expect picks.a = 27
-      note "Server a got three of every five requests, which matches its speed." at a try "ignore the weights" "policy round-robin" why "The weights are 3, 1 and 1. The smooth algorithm spreads out a's turns, so that they do not come in a burst."
-  - name: A server crashes
-    id: a-server-crashes
-    description: Requests to server b fail until it has failed three consecutive health checks and is taken out of rotation.
-    chart: lost
-    actions: [request, crash]
-    settings: [health-check, fall, next-server]
-    panels: [servers, totals]
-    rules: [A request arrives, A server receives a request, A request ends, Active health checks]
-    script: |
-      topic balance
-      servers a b c
-      arrivals 4
-      service 150..450 ms
-      max-fails 0
-      health-check 1 s
-      note "A crashed server cannot report its own failure, so the load balancer sends each server a **health check** every second." at balancer why "One missed check could be a glitch, so it takes three in a row to mark a server as unhealthy." auto
-      crash b
-      run until health.b = checked-down
-      run 1500 ms
-      expect failed.b > 0
-      note "Requests to b failed until it had missed three health checks. Now they go to a and c." at b try "restart b" "restart b" why "More frequent checks or a lower threshold would find a crash sooner, at the risk of false alarms."
+      expect picks.B < picks.A and picks.B < picks.C and queue.B < 3
+      note "Slow B gets the fewest requests, so its queue stays short." at B show shares offer "Speed B up" why "A slow server keeps its requests open longer, so it is less often the least busy."
+      slow B x1
+      run 8 s
+      expect count(queue.* >= 3) = 0
+      note "Once B recovers, its share returns. Nobody had to change a setting." at B show latency try "use stale counts" "flaw stale-counts on" why "B's requests finish sooner again, so it is the least busy as often as the others."
   - name: A backup server
     id: a-backup-server
-    description: Servers a and b crash. Once health checks find them down, the backup server c takes over.
+    description: Servers A and B crash. Once health checks find them down, the backup server C takes over.
     chart: shares
     actions: [request, crash]
     settings: [health-check, fall, arrivals]
-    panels: [servers, totals]
+    panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
     script: |
       topic balance
-      servers a b c
+      servers A B C
       arrivals 2
       service 150..450 ms
       max-fails 0
       health-check 1 s
       fall 2
-      given c backup=yes
-      note "What if both primary servers fail? Server c is a **backup**, which gets no requests while a or b is available." at c why "A backup is often a smaller server or a static error page, so it is kept as a last resort." auto
-      crash a
-      crash b
-      run until picks.c >= 1
-      note "Both primary servers failed their health checks, so backup server c takes the traffic." at c try "restart a" "restart a" why "The load balancer uses a backup only when it knows that no primary server is available."
+      given C backup=yes
+      note "C is a **backup**. It gets no requests while a primary server, A or B, is available." at C hide rates shares speed latency offer "Crash A" why "A backup is often a smaller server or a static error page, so it is kept as a last resort."
+      crash A
+      run until health.A = checked-down
+      expect picks.C = 0
+      note "Health checks take A out of rotation. B is still available, so C stays on standby." at C offer "Crash B" why "One healthy primary server is enough to keep the backup unused."
+      crash B
+      run until picks.C >= 1
+      expect health.B = checked-down
+      note "Both primary servers have failed their health checks, so backup C takes the traffic." at C try "restart A" "restart A" why "The load balancer uses a backup only when it knows that no primary server is available."
   - name: Sticky sessions
     id: sticky-sessions
     description: Source hash sends each client's requests to the same server, however busy that server is.
     chart: active
     actions: [down, slow, crash]
     settings: [policy, clients, servers]
-    panels: [servers, totals]
+    panels: [queues]
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance
-      servers a b c
+      servers A B C
       policy source-hash
       clients 5
       arrivals 4
       service 150..450 ms
-      note "A client's session lives on one server. **Source hash** sends all of a client's requests to the same place." at balancer why "The load balancer hashes the client's address, so it needs no table of sessions." auto
+      note "A client's session lives on one server, so all of its requests must go there. These are **sticky sessions**." at balancer hide shares speed latency why "Any other server would not know the client's login or shopping cart."
+      run until requests = 1
+      note "**Source hash** divides the hash of the client's address by 3. The remainder picks the server." at balancer why "The same address always gives the same remainder, so the load balancer needs no table of sessions."
       run until requests = 38
-      expect count(share.* > 0.5) = 1
-      note "Each client kept its server, but server b got more than half of the requests." at b try "slow down b" "slow b x3" why "With only five clients, several can easily hash to the same server."
-  - name: Power of two choices
-    id: power-of-two-choices
-    description: The load balancer samples two of eight servers and picks the less busy one.
-    chart: active
-    actions: [request, slow, crash]
-    settings: [policy, choices, arrivals]
-    panels: [servers, totals]
-    rules: [A request arrives, A server receives a request, A request ends]
-    script: |
-      topic balance
-      servers 8
-      policy two-choices
-      arrivals 6
-      service 600..1600 ms
-      note "Checking every server for each request is costly. This load balancer compares just two, picked at random." at balancer why "This is the power of two choices. The less busy of two random servers is rarely one of the busiest." auto
-      run 6 s
-      expect count(queue.* >= 4) = 0
-      note "Comparing only two servers at a time kept every queue short." at balancer try "slow down one server" "slow S1 x3" why "A busy server gets a request only if the other server in the sample is at least as busy."
+      expect share.B > 0.5
+      note "Each client keeps its server, but B gets more than half of the requests. Hashing ignores load." at B show shares try "slow B down" "slow B x3" why "With only five clients, several can easily hash to the same server."
 actions:
   - verb: request
     label: Send a request
@@ -542,6 +641,10 @@ events:
   - event: balance.timed_out
     causes:
       - {after: [server.crashed, balance.hung], since: server.restarted}
+  - event: dial.turned
+    label: ["{dial}: {value}", "{dial}", Setting changed]
+    title: ["The “{dial}” setting is now {value}.", "{dial}: {value}.", "The “{dial}” setting changes."]
+    at: balancer
   - {event: balance.checked, at: balancer}
   - {event: balance.refreshed, at: balancer}
   - {event: balance.burst, at: balancer}

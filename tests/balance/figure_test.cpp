@@ -398,6 +398,53 @@ TEST(BalanceFigure, AmongAThousandThePickIsNamedAndACellAnswers) {
     EXPECT_LT(figure.marks.size(), 1080U) << "requests in flight are not drawn one by one";
 }
 
+Figure queuesOf(Lab& lab, std::vector<std::string> hiddenNotation = {}) {
+    figures::View view{.size = {1150, 440}, .caption = false, .panels = {"queues"}};
+    view.state.hiddenNotation = std::move(hiddenNotation);
+    return figureOf(lab, view);
+}
+
+TEST(BalanceFigure, AQueueWaitsOnItsLinkAndTurnsRed) {
+    Lab lab("topic balance\nservers a\nservice 300 ms\n");
+    lab.plays("burst 6\nrun 900 ms\nrequest");
+    const Figure figure = queuesOf(lab);
+    const auto inkOf = [&](const char* id) {
+        return drawing::findMark(figure, id)->find("body")->style.fill.ink;
+    };
+    EXPECT_TRUE(isAt(figure, "request/4", "server/a"));
+    EXPECT_TRUE(isAt(figure, "request/5", "requests/a"));
+    EXPECT_FALSE(isAt(figure, "request/5", "server/a"));
+    EXPECT_EQ(inkOf("request/5"), drawing::Ink::no);
+    EXPECT_EQ(inkOf("request/7"), drawing::Ink::follower);
+    EXPECT_EQ(wordsOf(figure, "waiting"), "Worst latency|900 ms|10 s");
+}
+
+TEST(BalanceFigure, ALinkHasARateOnlyIfTheSettingsDecideIt) {
+    Lab lab("topic balance\nservers a b c\narrivals 6\nservice 300 ms\ngiven b slow=3\n");
+    lab.plays("run 10 s");
+    EXPECT_EQ(wordsOf(queuesOf(lab), "requests/a"), "33% of requests");
+    EXPECT_EQ(wordsOf(queuesOf(lab), "requests/b"), "gets 2 a second, finishes 1.1");
+    EXPECT_EQ(wordsOf(queuesOf(lab, {"shares"}), "requests/c"),
+              "gets 2 a second, could finish 3.3");
+    lab.plays("policy least-connections");
+    EXPECT_EQ(wordsOf(queuesOf(lab, {"shares"}), "requests/b"), "");
+    EXPECT_EQ(wordsOf(queuesOf(lab), "score/b"), "has " + lab.fact("active.b"));
+    EXPECT_EQ(wordsOf(queuesOf(lab, {"scores"}), "score/b"), "");
+}
+
+TEST(BalanceFigure, QueuesOnLinksAreTidyAtEverySize) {
+    for (const std::string& policy : policies()) {
+        for (const char* pool : {"1", "3\nworkers 4", "8", "16\nworkers 9", "40"}) {
+            Lab lab("topic balance\ntable-size 101\nservice 900 ms\narrivals 20\npolicy " + policy +
+                    "\nservers " + pool + '\n');
+            lab.plays("weight S1 3\nrun 3 s\nrequest");
+            for (const drawing::Size size : {drawing::Size{370, 480}, {626, 460}, {1150, 440}})
+                expectTidy(figureOf(lab, {.size = size, .panels = {"queues"}}),
+                           policy + ' ' + pool + ' ' + std::to_string(size.width));
+        }
+    }
+}
+
 TEST(BalanceFigure, IsTidyAtEveryPolicyAndSize) {
     for (const char* policy :
          {"random", "round-robin", "weighted-round-robin", "smooth-weighted-round-robin",

@@ -44,6 +44,19 @@ TEST(BalanceEditing, TheAlgorithmSitsOnTheBalancer) {
     EXPECT_FALSE(user.has("setting/policy"));
 }
 
+TEST(BalanceEditing, AServersSliderSetsItsSpeedInOneStep) {
+    Driver user("topic balance\nservers a b\nservice 300 ms");
+    user.view.panels = {"queues"};
+    user.openMenu("speed/b");
+    user.press("0.333×");
+    EXPECT_EQ(user.timeline().world().slowness({1}), 3);
+    EXPECT_EQ(user.timeline().step(), 1U);
+    user.openMenu("speed/b");
+    user.press("3×");
+    EXPECT_EQ(user.timeline().world().slowness({1}), 1);
+    EXPECT_EQ(user.fact("speed.b"), "3");
+}
+
 TEST(BalanceEditing, WithServiceTimesARequestsMenuStillEndsIt) {
     Driver user("topic balance\nservers a b\nservice 1 s\nrequest");
     user.click("request/1");

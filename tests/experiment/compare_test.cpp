@@ -28,13 +28,16 @@ protected:
         ASSERT_EQ(simulation.sandbox.openTopic(*catalog.find(topic)), "");
     }
     void compare() { ASSERT_EQ(controller.openRun(simulation.run.timeline()), ""); }
-    void compareScenario(const std::string& topic, const std::string& name) {
+    void openScenario(const std::string& topic, const std::string& name) {
         start(topic);
         const auto& scenarios = lesson::builtInSandbox(topic).scenarios;
         const auto found = std::find_if(scenarios.begin(), scenarios.end(),
                                         [&](const auto& each) { return each.name == name; });
         ASSERT_NE(found, scenarios.end()) << name;
         simulation.sandbox.openScenario(static_cast<std::size_t>(found - scenarios.begin()));
+    }
+    void compareScenario(const std::string& topic, const std::string& name) {
+        openScenario(topic, name);
         compare();
     }
     void pick(const std::string& label) {
@@ -138,11 +141,11 @@ TEST_F(CompareModel, AnAlgorithmChosenDuringTheRunBecomesTheSecondLane) {
 }
 
 TEST_F(CompareModel, LanesCanBeBranchesAndShareAFault) {
-    start("balance");
+    openScenario("balance", "Least connections");
     ASSERT_EQ(simulation.run.start(simulation.run.presentScenario()), "");
-    simulation.run.act("crash a");
+    simulation.run.act("crash A");
     simulation.run.goToStart();
-    simulation.run.act("crash c");
+    simulation.run.act("crash C");
     compare();
     controls.press("lane.1.setting");
     pick("A branch");
@@ -150,7 +153,7 @@ TEST_F(CompareModel, LanesCanBeBranchesAndShareAFault) {
     controller.seek(5000);
     controls.press("actions");
     pick("Crash");
-    pick("b");
+    pick("B");
     controls.popups().submitForm();
     for (std::size_t i = 0; i < 2; ++i) {
         EXPECT_EQ(lane(i).time(), std::chrono::seconds(5));

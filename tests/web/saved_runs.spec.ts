@@ -123,7 +123,7 @@ test.describe('without motion', () => {
         };
         await page.goto('#/sandbox/balance/a-backup-server');
         const chart = await expectScenario(page);
-        await act(page, 'server/b', 'Crash');
+        await act(page, 'server/B', 'Crash');
         await expect(page).toHaveURL(/#\/run\//);
         await page.reload();
         expect(await expectScenario(page)).toBe(chart);
@@ -132,7 +132,7 @@ test.describe('without motion', () => {
             await tab.goto('#/');
             await tab.goto('#/sandbox/balance?resume');
             expect(await expectScenario(tab)).toBe(chart);
-            expect(await scriptOf(tab)).toContain('crash b');
+            expect(await scriptOf(tab)).toContain('crash B');
         }
     });
 

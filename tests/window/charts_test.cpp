@@ -92,7 +92,7 @@ TEST_F(ChartsBeside, AScenarioStartsWithItsOwnChartAndTheUserCanChooseAnother) {
     QTest::keyClick(panel().findChild<QComboBox*>(), Qt::Key_Down);
     session().run().step();
     EXPECT_EQ(panel().view()->chart().id, "share");
-    ASSERT_EQ(session().sandbox().openScenario(3), "");
+    ASSERT_EQ(session().sandbox().openScenario(2), "");
     EXPECT_EQ(panel().view()->chart().id, "lost");
 }
 

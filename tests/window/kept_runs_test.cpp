@@ -344,7 +344,7 @@ TEST_F(AutosaveStoreTest, AChangedScenarioKeepsItsNameAndChart) {
     ASSERT_EQ(sandbox->openTopic(*catalog.find("balance")), "");
     ASSERT_EQ(sandbox->openScenario(2), "");
     place->session.run().step();
-    ASSERT_EQ(place->session.act(u"crash b"_s), QString());
+    ASSERT_EQ(place->session.act(u"crash A"_s), QString());
     const lesson::Sandbox::Example* scenario = sandbox->example();
     const auto panels = sandbox->panels();
     for (int launch = 0; launch < 2; ++launch) {

@@ -2,12 +2,14 @@
 add_library(lockstep_figures_balance STATIC
   balance_figure.cpp
   cards.cpp
-    client_moves.cpp
+  client_moves.cpp
   decision.cpp
   field.cpp
   graph.cpp
   histogram.cpp
+  latency_bars.cpp
   latency_plot.cpp
+  link_queues.cpp
   pick_table.cpp
   run_controls.cpp
   scene.cpp
@@ -15,7 +17,6 @@ add_library(lockstep_figures_balance STATIC
   set_up_table.cpp
   strips.cpp
   traffic.cpp
-  verdicts.cpp
-    waiting_plot.cpp)
+  verdicts.cpp)
 target_link_libraries(lockstep_figures_balance
   PUBLIC lockstep_figures_tables PRIVATE lockstep_balance)

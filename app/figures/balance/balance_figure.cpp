@@ -71,8 +71,12 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                                  PanelKind::optional});
     if (!view.needs.still) {
         addHistogramPanels(result.panels, world);
-        result.panels.push_back(
-            {"queues", {live}, drawScene(scene, addQueuesPanel), PanelKind::extra});
+        const Placement wide{
+            Dock::center, {372, std::max(170.0, 23 * rows)}, {900, std::max(300.0, 30 * rows)}};
+        result.panels.push_back({"queues",
+                                 {scene->size() > maxServerRows ? live : wide},
+                                 drawScene(scene, addQueuesPanel),
+                                 PanelKind::extra});
     }
     if (core::asksWho(world.settings.policy) && scene->size() <= maxFrameServers)
         result.panels.push_back(
@@ -127,6 +131,7 @@ Figure legend(Size room) {
         {{"REQUESTS",
           {{"Not assigned", "on its way to the load balancer", token({{}, "7", Ink::follower})},
            {"Assigned", "it matches its server", token({{}, "7", ink})},
+           {"Waiting", "on a link, it turns orange and then red", token({{}, "7", Ink::no})},
            {"In service", "its ring shows the remaining work",
             token({.id = {}, .text = "7", .ink = ink, .work = Countdown{-1, 2}})},
            {"Reply", "on its way back to the client", token({{}, "7", ink, hollow})},
@@ -179,7 +184,8 @@ void addTo(FigureCatalog& catalog) {
                  .measureFrame = measureFrame,
                  .timeStep = timeStep,
                  .followsClock = true,
-                 .notation = {"totals"}});
+                 .notation = {"balancer", "algorithm", "scores", "rates", "capacity", "shares",
+                              "speed", "latency"}});
 }
 
 }  // namespace lockstep::figures::balance

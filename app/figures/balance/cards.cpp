@@ -8,7 +8,6 @@
 #include "figures/balance/scene.h"
 #include "figures/kit/card.h"
 #include "figures/kit/claims.h"
-#include "figures/kit/server_graph.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::balance {
@@ -17,7 +16,6 @@ namespace {
 constexpr double minHeightForCounts = 60;  // which go above the queue
 constexpr double minHeightForNote = 34;    // below the name
 constexpr double wideCountWidth = 52;
-constexpr std::size_t maxWorkerSlots = 4;
 constexpr std::size_t maxQueueDots = 28;  // the rest become "+12"
 constexpr std::size_t maxTokens = 99;  // more become a bar, unless they have queued up one by one
 constexpr std::size_t maxQueued = 500;
@@ -34,14 +32,6 @@ std::vector<Phrase> cardNotes(const Scene& scene, ServerId id) {
         !exclusion.empty())
         notes.insert(notes.begin(), exclusion);
     return notes;
-}
-
-std::size_t longestQueue(const Scene& scene, std::size_t slots) {
-    auto open = static_cast<std::uint32_t>(scene.view.reserved.atLeast(measureCards(scene)).open);
-    // The requests that fail in a crash keep their places.
-    for (const auto& [index, time] : scene.plan.errors)
-        if (!scene.view.needs.still) open = std::max(open, scene.before.servers[index].conns);
-    return open - std::min<std::size_t>(open, slots);
 }
 
 bool hasAutomaticTraffic(const core::Settings& settings) {
@@ -118,9 +108,8 @@ void layOutQueue(Layout& layout, const Scene& scene, const Rect& tray) {
         columns =
             isFrame || side > largestDot ? across : std::min(across, std::ceil(wanted / rows));
     }
-    const bool queuesUp = scene.after.settings.service && !isCrowded(scene.after);
     const bool hasRoomForPile = !isFrame && tray.width >= pileWidth + layout.cell.width;
-    layout.hasBars = hasRoomForPile ? layout.longest > (queuesUp ? maxQueued : maxTokens)
+    layout.hasBars = hasRoomForPile ? layout.longest > maxQueuedTokens(scene.after)
                                     : static_cast<double>(layout.longest) > columns * rows;
     const double width = isFrame || layout.hasBars ? tray.width : columns * layout.cell.width;
     layout.queue = {tray.right() - width, tray.center().y - rows * layout.cell.height / 2, width,
@@ -230,7 +219,6 @@ Phrase countsText(const Scene& scene, const core::Server& counts, double width) 
     add("dropped.SERVER", counts.dropped, "dropped");
     // At full speed, this count would change too often to be read.
     if (!scene.isFullSpeed()) add("queue.SERVER", counts.waiting, "waiting");
-    if (isHiddenNotation(scene.view, "totals")) return line;
     add("picks.SERVER", counts.picks, "assigned");
     add("finished.SERVER", counts.finished, "finished");
     return line;
@@ -277,6 +265,18 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
 }
 
 }  // namespace
+
+std::size_t longestQueue(const Scene& scene, std::size_t slots) {
+    auto open = static_cast<std::uint32_t>(scene.view.reserved.atLeast(measureCards(scene)).open);
+    // The requests that fail in a crash keep their places.
+    for (const auto& [index, time] : scene.plan.errors)
+        if (!scene.view.needs.still) open = std::max(open, scene.before.servers[index].conns);
+    return open - std::min<std::size_t>(open, slots);
+}
+
+std::size_t maxQueuedTokens(const core::World& world) {
+    return world.settings.service && !isCrowded(world) ? maxQueued : maxTokens;
+}
 
 bool wasWaiting(const core::World& before, ServerId id, core::RequestNumber request) {
     if (id.index >= before.servers.size()) return false;

@@ -11,6 +11,7 @@
 #include "balance/pool.h"
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
+#include "figures/cue_space.h"
 #include "figures/kit/card.h"
 
 namespace lockstep::figures::balance {
@@ -64,8 +65,9 @@ struct Reason {
 
 class Decision {
 public:
-    explicit Decision(const Scene& scene)
+    Decision(const Scene& scene, bool isBrief)
         : scene_(scene),
+          isBrief_(isBrief),
           policy_(scene.after.settings.policy),
           isDeciding_(scene.pick && scene.age >= scene.scoring().start),
           isOnlyPick_(scene.after.picked == scene.before.picked + 1),
@@ -89,6 +91,7 @@ public:
             return checks(server);
         if (scene_.isFullSpeed() || (scene_.pick && !isDeciding_ && !isOnlyPick_)) return {};
         if (samples(policy_) && isDeciding_ && !score) return {};
+        if (!scene_.shows("scores") || (isBrief_ && policy_ <= Policy::roundRobin)) return {};
         switch (policy_) {
             case Policy::random: return {{scene_.wins(id) ? "picked" : ""}};
             case Policy::roundRobin:
@@ -122,8 +125,8 @@ public:
         if (readsCounts && world_.has(core::Flaw::staleCounts)) return "Last reported counts";
         if (scene_.usesBackups && core::runsOnBackups(scene_.believed({})))
             return revealing("health.SERVER", "Using the backups");
-        if (!isDeciding_) return {};
-        if (countsConnections(policy_)) return "Counts before this pick";
+        if (!isDeciding_ || !scene_.shows("scores")) return {};
+        if (countsConnections(policy_)) return isBrief_ ? "" : "Counts before this pick";
         const ServerId winner = scene_.pick->server;
         const std::string hash = "hash(" + scene_.label(client()) + ')';
         if (policy_ == Policy::sourceHash && scene_.after.scores.value)
@@ -198,8 +201,11 @@ private:
         const bool isStale = world_.has(core::Flaw::staleCounts) && !world_.staleConns.empty();
         const std::int64_t known = isStale ? world_.staleConns[id.index] : world_.server(id).conns;
         const std::int64_t open = score ? score->value.value_or(0) : known;
-        Reason reason = warmed(id, fmt::format("{} open", open), "active.SERVER");
-        reason.dots = open;
+        const char* const verb = score && scene_.age >= scene_.pick->phase.start ? "had" : "has";
+        Reason reason =
+            warmed(id, isBrief_ ? fmt::format("{} {}", verb, open) : fmt::format("{} open", open),
+                   "active.SERVER");
+        reason.dots = isBrief_ ? 0 : open;
         if (policy_ != Policy::weightedLeastConnections) return reason;
         const double weight =
             static_cast<double>(world_.server(id).weight * core::warmth(world_, id)) / fullyWarm;
@@ -264,6 +270,7 @@ private:
     }
 
     const Scene& scene_;
+    bool isBrief_;  // it leaves out what the links and the queues on them already show
     Policy policy_;
     bool isDeciding_;
     bool isOnlyPick_;
@@ -283,8 +290,8 @@ void addScoreZero(Figure& figure, double x, double top, double bottom) {
 }
 
 // `end` is the middle of the pill's right edge. The winner's pill is solid.
-void addReason(Figure& figure, const Scene& scene, ServerId id, const Reason& reason, Point end,
-               double room) {
+void addReason(Figure& figure, const Scene& scene, const Layout& layout, ServerId id,
+               const Reason& reason, Point end, double room) {
     const double padding = room >= 100 ? 8 : 5;
     const double bar = reason.bar ? scoreBarWidthIn(room) : 0;
     const std::string text =
@@ -296,7 +303,7 @@ void addReason(Figure& figure, const Scene& scene, ServerId id, const Reason& re
     mark.add("anchor", Box{{-24, -5, 24, 10}, 5}, {});
     if (text.empty()) return;
     mark.description += revealing(reason.reveals, ": " + reason.texts.front());
-    const Ink ink = reason.ink ? reason.ink : scene.ink(id);
+    const Ink ink = reason.ink ? reason.ink : layout.inkOf(scene, id);
     const bool isSolid = scene.wins(id) && !reason.ink;
     const double used = textWidth(text, size::small, Weight::semibold) + bar + 2 * padding;
     // Too many dots run together into a bar.
@@ -342,7 +349,7 @@ void addCandidates(Figure& figure, const Scene& scene, const Decision& decision,
         if (reason.texts.empty() || reason.texts.front().empty() || !scene.score(id)) continue;
         for (std::string& text : reason.texts)
             text = scene.label(id) + ": " + text;
-        addReason(figure, scene, id, reason, end, room);
+        addReason(figure, scene, layout, id, reason, end, room);
         end.y -= 23;
     }
 }
@@ -388,7 +395,9 @@ void addPolicyText(Figure& figure, const Scene& scene, const Phrase& detail, con
     const double width = layout.balancer.x - layout.area.x + 6;
     const Rect menu = policyMenuRect(scene, layout);
     const double bottom = menu.isEmpty() ? layout.balancer.y - layout.radius - 20 : menu.y - 2;
-    const double height = std::min(124.0, bottom - layout.area.y);
+    const bool isBelowLatency = layout.latencyBars.corner() == layout.area.corner();
+    const double height =
+        std::min(124.0, bottom - (isBelowLatency ? layout.latencyBars.bottom() : layout.area.y));
     Mark& mark = addMark(figure, "decision", Role::note, Layer::labels, layout.area.corner(),
                          std::string(name) + ". " + rule + ' ' + detail);
     double y = 0;
@@ -403,21 +412,29 @@ void addPolicyText(Figure& figure, const Scene& scene, const Phrase& detail, con
                 .reveals = text.spoilers.empty() ? "" : text.spoilers.front().fact;
         y += 2;
     };
-    if (menu.isEmpty())
+    if (menu.isEmpty() && scene.shows("algorithm"))
         add("title", name, width > 160 ? size::body : size::label, Weight::bold, Ink::text,
-            -lineHeight);
-    add("rule", rule, size::small, Weight::regular, Ink::muted, detailHeight);
+            layout.hasLinkQueues ? 0 : -lineHeight);
+    // In a live run, the callout is the only voice.
+    const bool isNarrated = scene.view.needs.spareRoom && !scene.shows(commentaryNotation);
+    if (!layout.hasLinkQueues && !isNarrated)
+        add("rule", rule, size::small, Weight::regular, Ink::muted, detailHeight);
     add("detail", detail, size::small, Weight::medium, Ink::text, 0);
+    if (!layout.hasLinkQueues) return;
+    // Without the rule, the text is short enough to sit just above the load balancer.
+    mark.place.y = bottom - y - 2;
+    mark.add("anchor", Box{{0, 0, width, y + 1}, 5}, {});
 }
 
 }  // namespace
 
 void addDecision(Figure& figure, const Scene& scene, const Layout& layout) {
-    const Decision decision(scene);
+    const Decision decision(scene, layout.hasLinkQueues);
     addPolicyText(figure, scene, decision.detail(), layout);
     if (!layout.hasCards()) return addCandidates(figure, scene, decision, layout);
     const Policy policy = scene.after.settings.policy;
-    const bool hasPointer = policy == Policy::roundRobin || policy == Policy::weightedRoundRobin;
+    const bool hasPointer = !layout.hasLinkQueues &&
+                            (policy == Policy::roundRobin || policy == Policy::weightedRoundRobin);
     const double room = layout.servers.x - layout.balancer.x - layout.radius - 4;
     std::vector<Point> zeros;
     for (std::size_t i = 0; i < scene.size(); ++i) {
@@ -426,7 +443,7 @@ void addDecision(Figure& figure, const Scene& scene, const Layout& layout) {
         const bool facesPointer = hasPointer && scene.after.turn.last == id.index &&
                                   std::abs(end.y - layout.balancer.y) < layout.radius;
         const Reason reason = decision.reasonFor(id);
-        addReason(figure, scene, id, reason, end, facesPointer ? room - 14 : room);
+        addReason(figure, scene, layout, id, reason, end, facesPointer ? room - 14 : room);
         if (reason.bar) zeros.push_back(end - Point{scoreZeroInset(room), 0});
     }
     if (zeros.size() > 1) addScoreZero(figure, zeros.front().x, zeros.front().y, zeros.back().y);

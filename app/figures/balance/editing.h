@@ -14,6 +14,8 @@ namespace lockstep::figures::balance {
 // For the clients, servers and requests that the figure has.
 void addRunControls(Figure& figure, const Scene& scene, const Layout& layout);
 
+void addSpeedSlider(Figure& figure, const Scene& scene, ServerId id, const Rect& rect);
+
 // The drop-down list of algorithms.
 void addPolicyMenu(Widgets& widgets, const core::World& world, const Rect& rect, TextEdit set);
 // Its place above the balancer during a run. Empty in a lesson or an export, or without room.

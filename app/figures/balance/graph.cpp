@@ -39,6 +39,12 @@ constexpr GraphProportions liveGraph{.hubRadius = {0.046, 21, 30},
                                      .linksToTiles = {0.1, 24, 90, -12},
                                      .minCardPitch = 24,
                                      .maxCardPitch = 96};
+constexpr GraphProportions linkQueueGraph{.hubRadius = {0.046, 21, 30},
+                                          .balancerX = {0.18, 106},
+                                          .linksToCards = {0.17, 58, 190},
+                                          .linksToTiles = {},
+                                          .minCardPitch = 20,
+                                          .maxCardPitch = 124};
 constexpr GraphProportions miniatureGraph{.hubRadius = {.least = 19},
                                           .balancerX = {0.2, 106},
                                           .linksToCards = {0.12},
@@ -70,16 +76,40 @@ void reservePlotAndFooter(Layout& layout, const Scene& scene) {
     if (layout.hasFooter) area.height -= footerHeight;
 }
 
-Layout layOutGraph(const Scene& scene, const Rect& area) {
+// The bars go beside the servers, or else below them. Without room, only their heading is shown.
+void reserveLatencyBars(Layout& layout, const Scene& scene) {
+    constexpr double gap = 30;
+    constexpr Size bars{180, 160};
+    constexpr Size heading{80, 34};
+    constexpr double stripHeight = 110;
+    constexpr double minPitchAboveStrip = 60;
+    Rect& area = layout.area;
+    const double rows = std::max(3.0, static_cast<double>(scene.size()));
+    if (!scene.after.settings.service) return;
+    if (area.width >= 4 * bars.width) {
+        layout.latencyBars = around({area.right() - bars.width / 2 - 4, area.center().y}, bars);
+        area.width -= bars.width + gap;
+    } else if (area.height - stripHeight >= minPitchAboveStrip * rows) {
+        area.height -= stripHeight;
+        layout.latencyBars = {area.x, area.bottom() + 6, area.width, stripHeight - 6};
+    } else {
+        layout.latencyBars = {area.x, area.y, heading.width, heading.height};
+    }
+}
+
+Layout layOutGraph(const Scene& scene, const Rect& area, bool hasLinkQueues = false) {
     constexpr double clientsInset = 8;
     const Needs& needs = scene.view.needs;
-    const GraphProportions& sizes = needs.still       ? stillGraph
+    const GraphProportions& sizes = hasLinkQueues     ? linkQueueGraph
+                                    : needs.still     ? stillGraph
                                     : needs.miniature ? miniatureGraph
                                                       : liveGraph;
     const auto count = static_cast<double>(scene.size());
     Layout layout;
     layout.area = area;
-    if (!needs.still && !needs.miniature && scene.size() <= maxServerRows)
+    layout.hasLinkQueues = hasLinkQueues;
+    if (hasLinkQueues) reserveLatencyBars(layout, scene);
+    if (!hasLinkQueues && !needs.still && !needs.miniature && scene.size() <= maxServerRows)
         reservePlotAndFooter(layout, scene);
     const double y = layout.area.center().y;
     layout.radius = sizes.hubRadius.of(area.width);
@@ -89,13 +119,17 @@ Layout layOutGraph(const Scene& scene, const Rect& area) {
                                           layout.area.height >= sizes.minCardPitch * count);
     const double links = (hasCards ? sizes.linksToCards : sizes.linksToTiles).of(area.width);
     const double left = layout.balancer.x + layout.radius + links;
-    layout.servers = {left, area.y, area.right() - left, layout.area.height};
+    layout.servers = {left, area.y, layout.area.right() - left, layout.area.height};
     if (hasCards) {
         layout.pitch.height = std::min(sizes.maxCardPitch, layout.area.height / count);
         layout.servers.height = layout.pitch.height * count;
         layout.servers.y = y - layout.servers.height / 2;
     }
-    hasCards ? layOutCards(layout, scene) : layOutTiles(layout, scene);
+    if (hasLinkQueues) {
+        layOutLinkQueues(layout, scene);
+    } else {
+        hasCards ? layOutCards(layout, scene) : layOutTiles(layout, scene);
+    }
     return layout;
 }
 
@@ -125,7 +159,8 @@ void addClients(Figure& figure, const Scene& scene, const Layout& layout) {
     mark.label("title", title, centered(title, size::label, -layout.radius - 11), size::label,
                Weight::semibold, Ink::text);
     if (!load.empty()) {
-        addMuted(mark, "load", load, centered(load, size::small, layout.radius + 11));
+        if (scene.shows("rates"))
+            addMuted(mark, "load", load, centered(load, size::small, layout.radius + 11));
         return;
     }
     const std::string next = "next: " + std::to_string(scene.after.asked + 1);
@@ -160,15 +195,18 @@ void addBalancer(Figure& figure, const Scene& scene, const Layout& layout) {
     // The links leave to the right of the name.
     Mark& name =
         addMark(figure, {"balancer", "name"}, Role::decoration, Layer::nodes, layout.balancer);
-    name.label(
-        "name",
-        layout.area.width >= 620 && !scene.view.needs.miniature ? "Load balancer" : "Balancer",
-        {6, -radius - 11}, size::label, Weight::semibold, Ink::text, Anchor::end);
+    name.label("name",
+               layout.area.width >= 620 && !scene.view.needs.miniature && !layout.hasLinkQueues
+                   ? "Load balancer"
+                   : "Balancer",
+               {6, -radius - 11}, size::label, Weight::semibold, Ink::text, Anchor::end);
     if (isDown) addMuted(name, "state", "crashed", {4, radius + 11}, Anchor::end);
 }
 
 void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId id) {
-    const Path path = layout.linkTo(layout.doorOf(id).y);
+    Path path = layout.linkTo(layout.doorOf(id).y);
+    path.steps.back().to = layout.cardEdgeOf(id);
+    const Ink ink = layout.inkOf(scene, id);
     const bool isSampled = samples(scene.after.settings.policy) && scene.score(id) &&
                            (scene.winner || !scene.view.needs.still);
     Mark& mark =
@@ -183,9 +221,9 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     if (!scene.view.needs.blanks && !scene.usable(world, id))
         style = exclusionOf(world, id).empty() ? stroked(Ink::muted, 1.2, Dash::dashed)
                                                : stroked(Ink::no, 1.6, Dash::dotted);
-    if (isSampled && !isOut) style = stroked(scene.ink(id), 1.8, Dash::dashed);
-    if (scene.wins(id) && !isOut) style = stroked(scene.ink(id), 2.6);
-    if (scene.wins(id) && !isOut && !scene.view.needs.still)
+    if (isSampled && !isOut) style = stroked(ink, 1.8, Dash::dashed);
+    if (scene.wins(id) && !isOut && scene.shows("balancer")) style = stroked(ink, 2.6);
+    if (scene.wins(id) && !isOut && !scene.view.needs.still && !layout.hasLinkQueues)
         mark.add("glow", path, stroked(Ink::lit, 9));
     mark.add("line", path, style);
     double flash = 0;
@@ -194,8 +232,8 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
             if (hop.kind == Hop::Kind::send && hop.server == id && step->age >= hop.phase.start)
                 flash = std::max(flash, 1 - hop.phase.progress(step->age));
     }
-    if (flash > 0 && scene.isFullSpeed())
-        mark.add("flash", path, stroked(scene.ink(id), 3.4)).style.opacity = flash;
+    if (flash > 0 && scene.isFullSpeed() && scene.shows("balancer"))
+        mark.add("flash", path, stroked(ink, 3.4)).style.opacity = flash;
     if (scene.wins(id) && scene.view.needs.still)
         mark.add("head", arrowHead(layout.doorOf(id) - Point{4, 0}, {1, 0}, 8, 9),
                  filled(scene.ink(id)));
@@ -218,7 +256,8 @@ void addFlows(Figure& figure, const Scene& scene, const Layout& layout) {
         const double width = std::min(2 * std::round(15 * share), layout.radius);
         addMark(figure, {"flow", i}, Role::decoration, Layer::backdrop)
             .add("band", layout.linkTo((layout.doorOf(first).y + layout.doorOf(last).y) / 2),
-                 stroked(layout.hasCards() ? Paint(Ink::ground, scene.ink(first), 0.3) : Ink::line,
+                 stroked(layout.hasCards() ? Paint(Ink::ground, layout.inkOf(scene, first), 0.3)
+                                           : Ink::line,
                          std::max(1.6, width)));
     }
 }
@@ -273,8 +312,13 @@ static void addGraph(Figure& figure, const Scene& scene, const Layout& layout) {
     for (std::size_t i = 0; layout.hasCards() && i < scene.size(); ++i)
         addLink(figure, scene, layout, serverAt(i));
     if (!isFrame) addClients(figure, scene, layout);
-    addBalancer(figure, scene, layout);
-    layout.hasCards() ? addCards(figure, scene, layout) : addTiles(figure, scene, layout);
+    if (scene.shows("balancer")) addBalancer(figure, scene, layout);
+    if (layout.hasLinkQueues) {
+        addLinkQueues(figure, scene, layout);
+        addLatencyBars(figure, scene, layout.latencyBars);
+    } else {
+        layout.hasCards() ? addCards(figure, scene, layout) : addTiles(figure, scene, layout);
+    }
     if (!isFrame && !scene.view.needs.miniature) addDecision(figure, scene, layout);
     if (!scene.view.needs.blanks) {
         addTraffic(figure, scene, layout);
@@ -303,10 +347,10 @@ void addDecisionPanel(Figure& figure, const Scene& scene, const Rect& area) {
 }
 
 void addQueuesPanel(Figure& figure, const Scene& scene, const Rect& area) {
-    constexpr std::size_t maxLines = 4;  // each needs room for its label
-    Layout layout = layOutGraph(scene, area);
-    if (scene.size() <= maxLines) std::swap(layout.plot, layout.waitingPlot);
-    addGraph(figure, scene, layout);
+    const bool fits =
+        scene.size() <= maxServerRows &&
+        area.height >= linkQueueGraph.minCardPitch * static_cast<double>(scene.size());
+    addGraph(figure, scene, layOutGraph(scene, area, fits));
 }
 
 }  // namespace lockstep::figures::balance

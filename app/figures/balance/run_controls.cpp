@@ -8,6 +8,7 @@
 #include "balance/topic.h"
 #include "figures/balance/editing.h"
 #include "figures/header_edits.h"
+#include "figures/kit/slider.h"
 #include "figures/kit/widgets.h"
 #include "kernel/number.h"
 
@@ -38,11 +39,10 @@ FormField weightField(std::int64_t weight) {
     return field;
 }
 
+using Ratio = std::pair<std::int64_t, std::int64_t>;
+
 // One slider covers both `slow` and `speed`. Its values are the fractions "SPEED/SLOWDOWN".
-FormField speedField(const ServerValues& server) {
-    using Ratio = std::pair<std::int64_t, std::int64_t>;
-    std::vector<Ratio> stops{{1, 20}, {1, 10}, {1, 5}, {1, 4}, {1, 3},  {1, 2}, {1, 1},
-                             {2, 1},  {3, 1},  {4, 1}, {5, 1}, {10, 1}, {20, 1}};
+FormField speedField(const ServerValues& server, std::vector<Ratio> stops) {
     const auto rate = [](Ratio r) {
         return static_cast<double>(r.first) / static_cast<double>(r.second);
     };
@@ -87,7 +87,19 @@ Form serverForm(const ServerValues& server) {
     enum Field : std::size_t { weight, speed, health, pool };
     Form form{server.label,
               {weightField(server.weight),
-               speedField(server),
+               speedField(server, {{1, 20},
+                                   {1, 10},
+                                   {1, 5},
+                                   {1, 4},
+                                   {1, 3},
+                                   {1, 2},
+                                   {1, 1},
+                                   {2, 1},
+                                   {3, 1},
+                                   {4, 1},
+                                   {5, 1},
+                                   {10, 1},
+                                   {20, 1}}),
                {"Health", FormField::Kind::choice, server.condition, conditionChoices()},
                {"In the pool", FormField::Kind::toggle, server.isInPool ? "on" : "off"},
                {"Backup server", FormField::Kind::toggle, server.isBackup ? "on" : "off"}}};
@@ -152,6 +164,24 @@ std::vector<FormField::Choice> conditionChoices() {
     return {{"well", "Healthy"}, {"hangs", "Hung"}, {"crashed", "Crashed"}};
 }
 
+void addSpeedSlider(Figure& figure, const Scene& scene, ServerId id, const Rect& rect) {
+    const ServerValues server = serverValues(scene.after, id);
+    const FormField field = speedField(server, {{1, 10}, {1, 3}, {1, 1}, {3, 1}});
+    const auto current = std::ranges::find(field.choices, field.value, &FormField::Choice::value);
+    // It leaves out an action that changes nothing, so that a drag can match a scenario's `slow`.
+    const auto set = [server](const std::string& ratio) {
+        Edit edit = speedEdit(server.id, ratio);
+        const Action& first = edit.actions.front().action;
+        if (first.n == (first.verb == lockstep::Verb::slow ? server.slowdown : server.speed))
+            edit.actions.erase(edit.actions.begin());
+        return edit;
+    };
+    addSlider(figure, scene.view.controls,
+              {{"speed", scene.name(id)}, rect, server.label + "'s speed"},
+              {field.choices, static_cast<std::size_t>(current - field.choices.begin()), set})
+        .reveals = "mean.SERVER";
+}
+
 void addPolicyMenu(Widgets& widgets, const core::World& world, const Rect& rect, TextEdit set) {
     std::vector<FormField::Choice> choices;
     for (const DialInfo& dial : core::Topic::info().dials) {
@@ -170,7 +200,7 @@ Rect policyMenuRect(const Scene& scene, const Layout& layout) {
     const ViewState& view = scene.view;
     const double top = layout.balancer.y - layout.radius - nameHeight - height;
     if (!view.controls || !view.controls->canChangeHeader || view.needs.still ||
-        view.needs.miniature || top < layout.area.y)
+        view.needs.miniature || top < layout.area.y || !scene.shows("algorithm"))
         return {};
     // The links to the servers rise to the right of it.
     const double right = layout.balancer.x + layout.radius;

@@ -11,6 +11,7 @@
 #include "balance/events.h"
 #include "balance/health.h"
 #include "balance/topic.h"
+#include "figures/kit/server_graph.h"
 #include "kernel/step_words.h"
 
 namespace lockstep::figures::balance {
@@ -153,11 +154,15 @@ StepPlan planOf(const Events& events, const core::World& world, bool isSlow) {
     return StepPlanner(events, world, isSlow ? slowTempo : fastTempo).plan;
 }
 
+}  // namespace
+
 Duration meanService(const core::Settings& settings) {
     return settings.service ? (settings.service->low + settings.service->high) / 2 : Duration();
 }
 
-}  // namespace
+Duration meanServiceAt(const core::World& world, ServerId id) {
+    return meanService(world.settings) * world.cluster.machine(id).slow / world.server(id).speed;
+}
 
 bool isCrowded(const core::World& world) {
     constexpr std::size_t maxServers = 64;
@@ -227,6 +232,8 @@ Scene::Scene(const Moment& moment, ViewState state)
         moment.history->actionAt(moment.step).verb == topicAction(core::BalanceVerb::decide).verb;
 }
 
+bool Scene::shows(std::string_view notation) const { return !isHiddenNotation(view, notation); }
+
 const core::Score* Scene::score(ServerId id) const {
     if (!pick || !after.scores.value || age < scoring().start) return nullptr;
     for (const core::Score& one : *after.scores)
@@ -284,10 +291,8 @@ std::vector<Phrase> notesOf(const core::World& world, ServerId id) {
     if (showsWeight) notes.push_back(revealing(slow > 1 ? "mean.SERVER" : "weight.SERVER", weight));
     if (server.speed > 1)
         notes.push_back(revealing("speed.SERVER", fmt::format("fast ×{}", server.speed)));
-    if (world.settings.service && world.servers.size() <= maxServerRows) {
-        const Duration time = meanService(world.settings) * slow / server.speed;
-        notes.push_back(revealing("mean.SERVER", shortTime(time)));
-    }
+    if (world.settings.service && world.servers.size() <= maxServerRows)
+        notes.push_back(revealing("mean.SERVER", shortTime(meanServiceAt(world, id))));
     return notes;
 }
 

@@ -47,6 +47,7 @@ inline constexpr double serverDelay = 0.6;
 inline constexpr double scoringSeconds = 0.45;
 inline constexpr double largestDot = 15;  // a larger token in a queue has a number
 inline constexpr std::size_t maxServerRows = 16;
+inline constexpr std::size_t maxWorkerSlots = 4;
 
 struct Scene : StepOf<core::World> {
     Scene(const Moment& moment, ViewState state);
@@ -67,6 +68,7 @@ struct Scene : StepOf<core::World> {
 
     std::size_t size() const { return after.servers.size(); }
     bool isFullSpeed() const { return view.animation.isFullSpeed; }
+    bool shows(std::string_view notation) const;
     bool wins(ServerId id) const { return winner && winner->server == id; }
     // While the load balancer compares the servers for `pick`.
     MotionPhase scoring() const { return {pick->phase.start - pick->pause, scoringSeconds}; }
@@ -92,7 +94,7 @@ DrawPanel drawScene(ScenePointer scene, void (*add)(Figure&, const Scene&, const
 struct Layout {
     Rect area;               // without the plot
     Rect plot;               // empty if there is none
-    Rect waitingPlot;        // in place of the latencies
+    Rect latencyBars;        // in place of the plot
     bool hasFooter = false;  // below the cards
     Point clients;
     Point balancer;
@@ -101,7 +103,11 @@ struct Layout {
     Size pitch;               // from one card or tile to the next
     std::size_t columns = 0;  // of tiles; 0 for cards
 
-    // Within the first card.
+    // The queues are on the links. A server's rectangle is then its queue and its small card.
+    bool hasLinkQueues = false;
+    Rect card;  // the first small one
+
+    // Within the first server's rectangle.
     double nameWidth = 0;
     Rect workers;  // empty if they have no slots of their own
     Rect queue;
@@ -116,6 +122,14 @@ struct Layout {
     Rect rectOf(ServerId id) const;
     Point offsetOf(ServerId id) const { return {0, pitch.height * id.index}; }
     Point doorOf(ServerId id) const { return {servers.x, rectOf(id).center().y}; }
+    // Where a link ends.
+    Point cardEdgeOf(ServerId id) const {
+        return {hasLinkQueues ? card.x : servers.x, doorOf(id).y};
+    }
+    // Of a server's link. With queues on the links, the other colors tell how long requests wait.
+    Ink inkOf(const Scene& scene, ServerId id) const {
+        return hasLinkQueues ? Ink::accent : scene.ink(id);
+    }
     // From the load balancer's center to the left edge of the servers.
     Path linkTo(double y) const;
 };
@@ -123,12 +137,21 @@ struct Layout {
 void addServersPanel(Figure& figure, const Scene& scene, const Rect& area);
 // Only the load balancer, its reasons, and its count of open requests for each server.
 void addDecisionPanel(Figure& figure, const Scene& scene, const Rect& area);
-// The servers panel, with the length of each queue over time.
+// Small cards with their queues on the links, and the recent latencies.
 void addQueuesPanel(Figure& figure, const Scene& scene, const Rect& area);
 // Each client's server before and after the last change to the servers.
 void addClientMoves(Figure& figure, const Scene& scene, const Rect& area);
 void layOutCards(Layout& layout, const Scene& scene);
 void addCards(Figure& figure, const Scene& scene, const Layout& layout);
+void layOutLinkQueues(Layout& layout, const Scene& scene);
+void addLinkQueues(Figure& figure, const Scene& scene, const Layout& layout);
+// Neutral at first, then orange, and then red.
+Ink waitInk(const core::World& world, Duration waited);
+// Keeps a request in service a solid dot, with its remaining work as a thin arc around it.
+void fillServedToken(Mark& mark);
+std::size_t longestQueue(const Scene& scene, std::size_t slots);
+// A longer queue becomes a bar.
+std::size_t maxQueuedTokens(const core::World& world);
 void layOutTiles(Layout& layout, const Scene& scene);
 void addTiles(Figure& figure, const Scene& scene, const Layout& layout);
 void addDecision(Figure& figure, const Scene& scene, const Layout& layout);
@@ -151,8 +174,7 @@ void addSpread(Figure& figure, const Scene& scene, const Rect& area);
 inline constexpr double plotDot = 6;
 using PlotTargets = std::vector<std::pair<core::RequestNumber, Point>>;
 PlotTargets addLatencyPlot(Figure& figure, const Scene& scene, const Rect& area);
-void addWaitingPlot(Figure& figure, const Scene& scene, const Rect& area,
-                    const TokenCounts& tokens);
+void addLatencyBars(Figure& figure, const Scene& scene, const Rect& area);
 void addHistogramPanels(std::vector<Panel>& panels, const core::World& world);
 
 // The panels below the graph. In a frame, the picks are a table.
@@ -169,6 +191,8 @@ struct CardSizes {
 CardSizes measureCards(const Scene& scene);
 // Whether there is too much traffic to draw each request on the links.
 bool isCrowded(const core::World& world);
+Duration meanService(const core::Settings& settings);
+Duration meanServiceAt(const core::World& world, ServerId id);
 bool hasWeights(const core::World& world);
 bool countsConnections(core::Policy policy);
 bool samples(core::Policy policy);

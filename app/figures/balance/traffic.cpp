@@ -7,6 +7,7 @@
 #include "balance/replies.h"
 #include "base/stable_sort.h"
 #include "figures/balance/scene.h"
+#include "figures/balance/station.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/token_flow.h"
 #include "figures/kit/token_way.h"
@@ -19,45 +20,6 @@ constexpr double fullSpeedToken = 13;
 constexpr double replyLane = 17;  // at full speed, this far beside the link
 constexpr double pillLane = 22;
 constexpr std::size_t fadingPlaces = 4;  // of a queue without a limit
-
-// A request's stay at one server.
-struct Visit {
-    core::RequestNumber request = 0;
-    double rank = 0;
-    std::optional<Countdown> work = {};
-    Duration age = {};
-    bool isPresent = true;
-    bool isServed = false;
-};
-
-struct Station {
-    TokenFlow::PlaceIndex door = 0;
-    TokenFlow::PlaceIndex queue = 0;
-    TokenFlow::PlaceIndex workers = 0;
-    std::size_t freeWorkers = 0;
-    std::vector<Visit> visits = {};  // by rank
-    std::vector<Point> link = {};
-    bool hasOneWorker = false;
-
-    Visit* find(core::RequestNumber request) {
-        const auto is = [&](const Visit& visit) { return visit.request == request; };
-        const auto found = std::find_if(visits.begin(), visits.end(), is);
-        return found == visits.end() ? nullptr : &*found;
-    }
-    TokenFlow::Spot spotOf(const Visit* visit) const {
-        if (!visit) return {door};
-        return {visit->isServed ? workers : queue,
-                visit->isServed && hasOneWorker ? 0 : visit->rank};
-    }
-    Visit* serveNext() {
-        const auto waits = [](const Visit& visit) { return visit.isPresent && !visit.isServed; };
-        const auto next = std::find_if(visits.begin(), visits.end(), waits);
-        if (freeWorkers == 0 || next == visits.end()) return nullptr;
-        --freeWorkers;
-        next->isServed = true;
-        return &*next;
-    }
-};
 
 // Rewinds the servers to where the moving steps found them, and then plays those steps.
 class Traffic {
@@ -97,13 +59,13 @@ public:
     void draw(Figure& figure) const {
         std::size_t first = 0;
         flow_.draw(figure, [&](const std::vector<Occupancy>& places) {
-            const TokenCounts tokens = countsOf(places);
-            if (layout_.hasCards()) addTrays(figure, scene_, layout_, tokens);
-            addWaitingPlot(figure, scene_, layout_.waitingPlot, tokens);
+            if (layout_.hasCards() && !layout_.hasLinkQueues)
+                addTrays(figure, scene_, layout_, countsOf(places));
             first = figure.marks.size();
         });
         for (std::size_t i = first; i < figure.marks.size(); ++i) {
             Mark& mark = figure.marks[i];
+            if (layout_.hasLinkQueues) fillServedToken(mark);
             if (mark.id.kind() == "queue" && mark.role == Role::note) {
                 mark.id = {"more", std::string(mark.id.name())};
                 claimMember(figure, mark.id, {"open", std::string(mark.id.name())}, "count");
@@ -133,8 +95,8 @@ private:
         const auto [found, isNew] = stations_.try_emplace(id.index);
         Station& station = found->second;
         if (!isNew) return station;
-        station.door =
-            flow_.add(layout_.hasCards() ? layout_.doorOf(id) : layout_.rectOf(id).center());
+        const Point door = world_.up(id) ? layout_.doorOf(id) : layout_.cardEdgeOf(id);
+        station.door = flow_.add(layout_.hasCards() ? door : layout_.rectOf(id).center());
         if (layout_.hasCards() && !scene_.moving.empty())
             station.link = outlinesOf(layout_.linkTo(layout_.doorOf(id).y)).front().points;
         if (!hasTokens_) return station;
@@ -146,9 +108,11 @@ private:
                          layout_.cell};
         queue.group = {"open", scene_.name(id)};
         queue.enclosure = layout_.rectOf(id);
-        queue.isDotQueue = !scene_.view.needs.still && layout_.cell.height <= largestDot;
+        queue.isDotQueue = layout_.hasLinkQueues ||
+                           (!scene_.view.needs.still && layout_.cell.height <= largestDot);
         if (layout_.slots > 0)
-            queue.capacity = settings.queue.value_or(settings.service ? fadingPlaces : 0);
+            queue.capacity = settings.queue.value_or(
+                settings.service && !layout_.hasLinkQueues ? fadingPlaces : 0);
         station.workers = station.queue = flow_.add(queue);
         const double side = layout_.workers.height;
         // Several workers close up like a queue, and have a spare cell for a request that
@@ -196,6 +160,8 @@ private:
             const Timer* end = world_.ends.find(slot);
             if (end && request.ends != core::Request::End::abandon)
                 visits.back().work = countdownOf(*end);
+            visits.back().waited =
+                end && !request.waits ? end->started - world_.sentAt(slot) : visits.back().age;
             keys_[number] = request.key;
         }
     }
@@ -211,10 +177,12 @@ private:
                 Visit visit{hop.request, isInOrder && hop.pause == 0 ? ++rank : hop.request};
                 if (hop.pause > 0 && wasWaiting(scene_.before, hop.server, hop.request))
                     visit.rank += world_.asked;
-                for (const core::Reply& reply : replies)
-                    if (reply.request == hop.request && reply.service.count() > 0)
-                        visit.work =
-                            Countdown{(step->time - reply.service).count(), step->time.count()};
+                for (const core::Reply& reply : replies) {
+                    if (reply.request != hop.request || reply.service.count() == 0) continue;
+                    visit.work =
+                        Countdown{(step->time - reply.service).count(), step->time.count()};
+                    visit.waited = reply.latency - reply.service;
+                }
                 stationOf(hop.server).visits.push_back(visit);
             }
         }
@@ -237,11 +205,16 @@ private:
         return !scene_.isFullSpeed() || token == scene_.view.animation.followed;
     }
 
+    Ink inkAt(ServerId id, Duration waited = {}) const {
+        return layout_.hasLinkQueues ? waitInk(world_, waited) : scene_.ink(id);
+    }
+
     TokenLook lookOf(core::RequestNumber request, Ink ink, const std::string& state) const {
         const std::string number = std::to_string(request);
         TokenLook look{{"request", request}, {}, ink};
         look.description = "Request " + number + ' ' + state + '.';
-        look.size = {fullSpeedToken, fullSpeedToken};
+        const double side = layout_.hasLinkQueues ? largestDot : fullSpeedToken;
+        look.size = {side, side};
         if (!isDetailed(look.id)) return look;
         look.size = {travelingToken, travelingToken};
         look.text = number;
@@ -260,14 +233,15 @@ private:
 
     TokenLook restingLook(const Visit& visit, ServerId id) const {
         TokenLook look =
-            lookOf(visit.request, scene_.ink(id),
+            lookOf(visit.request, inkAt(id, visit.waited),
                    (visit.isServed ? "is open at " : "is waiting at ") + scene_.label(id));
         look.of = {"server", scene_.name(id)};
         const bool hasSlot = visit.isServed && layout_.slots > 0;
         const Size cell =
             hasSlot ? Size{layout_.workers.height, layout_.workers.height} : layout_.cell;
         double side = cell.height * (hasSlot ? 0.76 : 0.86);
-        if (!hasSlot && !isDetailed(look.id)) side = std::min(side, fullSpeedToken + 2);
+        if (!hasSlot && !isDetailed(look.id) && !layout_.hasLinkQueues)
+            side = std::min(side, fullSpeedToken + 2);
         look.size = {cell.width > cell.height && isDetailed(look.id) ? cell.width - 4 : side, side};
         if (!hasSlot && !layout_.hasNumbers) look.text = {};
         const bool isLatest = scene_.winner && scene_.winner->request == visit.request;
@@ -280,7 +254,7 @@ private:
         }
         const double seconds = static_cast<double>(visit.age.count()) / 1e6;
         if (!visit.isServed && seconds >= 0.05 && seconds < 99 && isDetailed(look.id) &&
-            cell.width >= 30 && layout_.queue.height == cell.height &&
+            !layout_.hasLinkQueues && cell.width >= 30 && layout_.queue.height == cell.height &&
             layout_.rectOf(id).height >= side + 30)
             look.note =
                 revealing("mean.SERVER", text::decimal(seconds, seconds < 9.9 ? 1 : 0) + " s");
@@ -292,10 +266,13 @@ private:
                                       "was dropped because the queue was full",
                                       "was rejected because no server was available"};
         TokenLook look = lookOf(
-            hop.request, hop.outcome == Outcome::rejected ? Ink::follower : scene_.ink(hop.server),
+            hop.request, hop.outcome == Outcome::rejected ? Ink::follower : inkAt(hop.server),
             states[static_cast<std::size_t>(hop.outcome)]);
         look.fill = TokenLook::Fill::hollow;
         if (hop.outcome != Outcome::finished) look.badge = TokenLook::Badge::cross;
+        if (!layout_.hasLinkQueues) return look;
+        look.ink = hop.outcome == Outcome::finished ? Ink::yes : Ink::no;
+        if (isPlotted(hop)) look.size = {fullSpeedToken, fullSpeedToken};
         return look;
     }
 
@@ -318,7 +295,8 @@ private:
     }
 
     bool isPlotted(const Hop& hop) const {
-        return hop.outcome == Outcome::finished && !layout_.plot.isEmpty();
+        return hop.outcome == Outcome::finished &&
+               (layout_.hasLinkQueues || !layout_.plot.isEmpty());
     }
 
     std::vector<Point> wayTo(ServerId id, double lane) {
@@ -328,6 +306,11 @@ private:
     // A large token passes below the pill on its link, which has the reason for the pick.
     double laneBelowPill() const {
         return scene_.view.needs.miniature ? 0 : std::min(pillLane, layout_.pitch.height / 2);
+    }
+
+    // What passes a queue on a link stays below it.
+    double laneBelowQueue() const {
+        return std::min(layout_.queue.height / 2 + 8, layout_.pitch.height / 2);
     }
 
     static void resize(TokenLook& look, Size from, Size to, double share) {
@@ -378,20 +361,24 @@ private:
         Station& station = stationOf(hop.server);
         Visit* visit = hop.bounces ? nullptr : station.find(hop.request);
         TokenLook look =
-            lookOf(hop.request, scene_.ink(hop.server), "goes to " + scene_.label(hop.server));
+            lookOf(hop.request, inkAt(hop.server), "goes to " + scene_.label(hop.server));
         if (visit) {
             visit->isPresent = true;
             station.serveNext();
             resize(look, look.size, restingLook(*visit, hop.server).size,
                    std::pow(hop.phase.progress(step.age), 4));
         }
-        const double lane = isDetailed(look.id) ? laneBelowPill() : 0;
+        const bool hasPill =
+            !layout_.hasLinkQueues ||
+            (scene_.shows("scores") && world_.settings.policy > core::Policy::roundRobin);
+        const double lane = isDetailed(look.id) && hasPill ? laneBelowPill() : 0;
         flow_.move(step,
                    {look, {balancer_}, station.spotOf(visit), hop.phase, wayTo(hop.server, lane)});
     }
 
     void leave(const MovingStep& step, const Hop& hop) {
-        const double lane = isDetailed({"request", hop.request})
+        const double lane = layout_.hasLinkQueues ? laneBelowQueue()
+                            : isDetailed({"request", hop.request})
                                 ? laneBelowPill()
                                 : std::min(replyLane, layout_.pitch.height / 3);
         Station& station = stationOf(hop.server);
@@ -412,8 +399,11 @@ private:
         // The reply passes below the queue.
         const Rect card = layout_.rectOf(hop.server);
         const double y = std::max(card.center().y, card.bottom() - move.look.size.height / 2 - 2);
-        if (visit->isServed && layout_.slots > 0 && !isCrash)
+        if (visit->isServed && layout_.slots > 0 && layout_.hasLinkQueues) {
+            move.via.insert(move.via.begin(), layout_.cardEdgeOf(hop.server) + Point{4, lane});
+        } else if (visit->isServed && layout_.slots > 0 && !isCrash) {
             move.via.insert(move.via.begin(), {{layout_.workers.x - 12, y}, {card.x + 20, y}});
+        }
         flow_.move(step, std::move(move));
         visit->isPresent = false;
         if (!visit->isServed) return;
@@ -440,10 +430,11 @@ private:
                        {20, 15},
                        "A health check of " + scene_.label(id) + '.'};
         // Checks pass above the pill, so that they do not meet the replies.
-        const double lane = -0.8 * laneBelowPill();
-        const TokenFlow::Spot door{flow_.add(layout_.doorOf(id) + Point{-8, lane})};
+        const double lane = layout_.hasLinkQueues ? laneBelowQueue() : -0.8 * laneBelowPill();
+        const TokenFlow::Spot door{
+            flow_.add(layout_.cardEdgeOf(id) + Point{layout_.hasLinkQueues ? -16.0 : -8.0, lane})};
         std::vector<Point> way = wayTo(id, lane);
-        if (!way.empty()) way.pop_back();
+        if (!way.empty() && !layout_.hasLinkQueues) way.pop_back();
         flow_.move(step, {look, {balancer_}, door, phase, way});
         std::reverse(way.begin(), way.end());
         const bool answers = scene_.works(id);

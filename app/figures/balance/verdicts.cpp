@@ -9,8 +9,8 @@ namespace lockstep::figures::balance {
 
 void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout) {
     const auto add = [&](ItemId id, ServerId server, bool isGood, const std::string& description) {
-        Mark& mark = addMark(figure, std::move(id), Role::note, Layer::table, layout.doorOf(server),
-                             description);
+        Mark& mark = addMark(figure, std::move(id), Role::note, Layer::table,
+                             layout.cardEdgeOf(server), description);
         mark.reveals = "state.SERVER";
         addVerdictDisc(mark, {}, 7, isGood ? Ink::yes : Ink::no);
     };

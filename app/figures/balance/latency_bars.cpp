@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The worst recent latency, above a bar for each recent reply. The scale depends only on the
+// service time, so that two runs can be compared.
+#include <algorithm>
+
+#include "balance/replies.h"
+#include "figures/balance/scene.h"
+#include "figures/chart.h"
+#include "figures/kit/axis.h"
+
+namespace lockstep::figures::balance {
+namespace {
+
+constexpr std::size_t maxLatencyBars = 60;
+
+// Without those that are still on their way to the clients.
+std::vector<core::Reply> deliveredReplies(const Scene& scene) {
+    std::vector<core::Reply> replies = core::recentReplies(scene.after);
+    for (const auto& [step, plan] : scene.moving) {
+        for (const Hop& hop : plan.hops)
+            if (hop.kind == Hop::Kind::answer && step->age < hop.phase.end())
+                std::erase_if(replies, [&](const auto& one) { return one.request == hop.request; });
+    }
+    if (replies.size() > maxLatencyBars)
+        replies.erase(replies.begin(), replies.end() - maxLatencyBars);
+    return replies;
+}
+
+// In microseconds: from 10 to 30 service times, and 10 s if that is among them.
+double latencyScale(const core::Settings& settings) {
+    const double mean = std::max(100.0, static_cast<double>(meanService(settings).count()));
+    return axisTop(std::clamp(1e7, 10 * mean, 30 * mean));
+}
+
+void addReplyBars(Mark& mark, const Scene& scene, const std::vector<core::Reply>& replies,
+                  const Rect& area) {
+    const double top = latencyScale(scene.after.settings);
+    const std::string scale = shortTime(Duration(static_cast<std::int64_t>(top)));
+    const double left = area.x + textWidth(scale, size::small) + 5;
+    addMuted(mark, "scale", scale, area.corner(), Anchor::start);
+    for (const double y : {area.y, area.bottom()})
+        mark.add(y == area.y ? "top" : "base", segment({left, y}, {area.right(), y}),
+                 stroked(Ink::line, 1));
+    const double pitch = (area.right() - left) / maxLatencyBars;
+    double x = left;
+    for (const core::Reply& reply : replies) {
+        const double share = static_cast<double>(reply.latency.count()) / top;
+        const double height = std::clamp(share * area.height, 1.0, area.height);
+        mark.add(std::to_string(reply.request),
+                 Box{{x, area.bottom() - height, 0.8 * pitch, height}},
+                 filled(waitInk(scene.after, reply.latency - reply.service)));
+        x += pitch;
+    }
+}
+
+}  // namespace
+
+void addLatencyBars(Figure& figure, const Scene& scene, const Rect& area) {
+    constexpr double headingHeight = 62;
+    if (area.isEmpty() || !scene.shows("latency")) return;
+    const std::vector<core::Reply> replies = deliveredReplies(scene);
+    Duration worst{};
+    for (const core::Reply& reply : replies)
+        worst = std::max(worst, reply.latency);
+    const std::string value = replies.empty() ? "–" : shortTime(worst);
+    const bool isHigh = static_cast<double>(worst.count()) > latencyScale(scene.after.settings) / 3;
+    const Ink ink = isHigh ? Ink::no : Ink::text;
+    addMark(figure, "latency", Role::note, Layer::backdrop, {}, "The latencies of recent replies.")
+        .add("area", Box{area, 5}, filled(Ink::ground));
+    Mark& mark = addMark(figure, "waiting", Role::note, Layer::table, {},
+                         "Worst latency of the last " +
+                             text::count(replies.size(), "reply", "replies") + ": " + value + '.');
+    mark.reveals = "mean.SERVER";
+    const bool hasBars = area.height > headingHeight;
+    const Point title{hasBars ? area.center().x : area.x + 36, area.y + 9};
+    mark.label("title", "Worst latency", title, hasBars ? size::body : size::small, Weight::regular,
+               Ink::muted);
+    mark.label("value", value, title + Point{0, hasBars ? 26.0 : 16.0},
+               hasBars ? 26 : size::heading, Weight::bold, ink);
+    if (hasBars)
+        addReplyBars(mark, scene, replies,
+                     {area.x, area.y + headingHeight, area.width, area.height - headingHeight});
+}
+
+}  // namespace lockstep::figures::balance
