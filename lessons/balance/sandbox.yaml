@@ -54,8 +54,9 @@ scenarios:
       note "Now B slows down in both lanes. Only least connections sends it fewer requests." at B beside "Round robin" while "dial.policy = least-connections" why "B's requests stay open longer, so its count is seldom the lowest."
       run until requests = 130
       expect queue.B < 3
-      note "**Latency** is the time from request to reply. It stays low when A and C take more." at latency beside "Round robin" show shares latency try "crash B" "crash B" why "Both lanes have the same requests and servers. Each bar is the latency of one reply, including its wait in the queue."
-      go "Round robin"
+      note "**Latency** is the time from request to reply. It stays low when A and C take more." at latency beside "Round robin" show shares latency offer "Add a server" why "Both lanes have the same requests and servers. Each bar is the latency of one reply, including its wait in the queue."
+      add D
+      note "A new server starts with a count of 0, so least connections uses it at once." at D show algorithm scores speed try "crash B" "crash B" why "The same rule handles a slow server and a new one, without any tuning."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.

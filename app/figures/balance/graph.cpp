@@ -7,6 +7,7 @@
 #include "balance/health.h"
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/add_button.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/widgets.h"
 
@@ -282,6 +283,16 @@ void addFooter(Figure& figure, const Scene& scene, const Layout& layout) {
         .click = nullptr;
 }
 
+// Without a footer, the corner below the clients stays free if the links fan out far enough.
+void reserveAddButton(Figure& figure, const Layout& layout) {
+    constexpr double minHeight = 260;
+    const Rect& area = layout.area;
+    if (layout.hasLinkQueues || !layout.hasCards() || area.height < minHeight) return;
+    const Rect place{area.x, area.bottom() - footerHeight, layout.balancer.x - area.x,
+                     footerHeight};
+    addMark(figure, addButtonPlace, Role::decoration, Layer::backdrop).add("space", Box{place}, {});
+}
+
 }  // namespace
 
 Rect Layout::rectOf(ServerId id) const {
@@ -326,6 +337,7 @@ static void addGraph(Figure& figure, const Scene& scene, const Layout& layout) {
         addTrays(figure, scene, layout, {});
     }
     if (layout.hasFooter) addFooter(figure, scene, layout);
+    if (!layout.hasFooter && scene.view.needs.addButton) reserveAddButton(figure, layout);
     if (scene.view.controls) addRunControls(figure, scene, layout);
 }
 

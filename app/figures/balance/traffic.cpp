@@ -368,6 +368,9 @@ private:
             resize(look, look.size, restingLook(*visit, hop.server).size,
                    std::pow(hop.phase.progress(step.age), 4));
         }
+        // It shrinks into a bar, and so keeps off the pill at the card's edge.
+        if (layout_.hasBars && !hop.bounces)
+            resize(look, look.size, {plotDot, plotDot}, hop.phase.progress(step.age));
         const bool hasPill =
             !layout_.hasLinkQueues ||
             (scene_.shows("scores") && world_.settings.policy > core::Policy::roundRobin);
