@@ -54,7 +54,7 @@ scenarios:
       note "Now B slows down in both lanes. Only least connections sends it fewer requests." at B beside "Round robin" while "dial.policy = least-connections" why "B's requests stay open longer, so its count is seldom the lowest."
       run until requests = 130
       expect queue.B < 3
-      note "**Latency** is the time from request to reply. It stays low when A and C take more." at latency beside "Round robin" show shares latency offer "Add a server" why "Both lanes have the same requests and servers. Each bar is the latency of one reply, including its wait in the queue."
+      note "**Latency** is the time until the reply. Least connections keeps it low." at latency beside "Round robin" show shares latency offer "Add a server" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
       add D
       note "A new server starts with a count of 0, so least connections uses it at once." at D show algorithm scores speed try "crash B" "crash B" why "The same rule handles a slow server and a new one, without any tuning."
   - name: Weighted servers

@@ -45,12 +45,12 @@ TEST(BalanceEditing, TheAlgorithmSitsOnTheBalancer) {
 }
 
 TEST(BalanceEditing, AServersSliderSetsItsSpeedInOneStep) {
-    Driver user("topic balance\nservers a b\nservice 300 ms");
+    Driver user("topic balance\nservers a b\nservice 300 ms\nrequest");
     user.view.panels = {"queues"};
     user.openMenu("speed/b");
     user.press("0.333×");
     EXPECT_EQ(user.timeline().world().slowness({1}), 3);
-    EXPECT_EQ(user.timeline().step(), 1U);
+    EXPECT_EQ(user.timeline().step(), 2U);
     user.openMenu("speed/b");
     user.press("3×");
     EXPECT_EQ(user.timeline().world().slowness({1}), 1);

@@ -131,7 +131,7 @@ TEST_F(CompareModel, StoppingKeepsOnlyTheFinishedPoints) {
 }
 
 TEST_F(CompareModel, AnAlgorithmChosenDuringTheRunBecomesTheSecondLane) {
-    start("balance");
+    openScenario("balance", "Weighted servers");
     simulation.run.step();
     ASSERT_EQ(simulation.run.act("policy random"), "");
     compare();
