@@ -29,7 +29,7 @@ scenarios:
       note "Slow B still gets every third request. Its queue keeps growing, while A and C have time to spare." at B hide capacity why "Round robin only counts turns. It never looks at how busy a server is."
       run 4 s
       go server.slowed
-      branch "Counting requests"
+      branch "Least connections"
       policy least-connections
       run until requests = 55 and active.C = 0
       expect active.A = 1 and active.B = 2
@@ -40,23 +40,9 @@ scenarios:
       run until active.A = 0
       expect active.B = 2
       note "A reply lowers the count. B replies slowly, so its count stays high and it is picked less often." at B why "The load balancer never measures speed. The counts alone steer requests away from a slow server."
-      go 0
-      branch "Least connections"
-      policy least-connections
-      run until queue.A >= 10
-      note "Now compare the two algorithms on the whole run. With only one server, they behave the same." at A over beside "Round robin" hide algorithm scores speed offer "Add two servers" why "Arrival times do not depend on the algorithm, so both lanes get the same requests."
-      add B
-      add C
-      note "With three equally fast servers, either algorithm clears the queue." at A beside "Round robin" while "dial.policy = least-connections" why "While the servers are equally fast, equal turns are a good choice."
-      run 5249208 us
-      slow B x3
-      expect count(queue.* >= 2) = 0
-      note "Now B slows down in both lanes. Only least connections sends it fewer requests." at B beside "Round robin" while "dial.policy = least-connections" why "B's requests stay open longer, so its count is seldom the lowest."
       run until requests = 130
       expect queue.B < 3
-      note "**Latency** is the time until the reply. Least connections keeps it low." at latency beside "Round robin" show shares latency offer "Add a server" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
-      add D
-      note "A new server starts with a count of 0, so least connections uses it at once." at D show algorithm scores speed try "crash B" "crash B" why "The same rule handles a slow server and a new one, without any tuning."
+      note "**Latency** is the time until the reply. With the same requests, least connections keeps it low." at latency beside "Round robin" show shares latency hide algorithm scores speed try "crash B" "crash B" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.

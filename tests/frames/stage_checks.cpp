@@ -149,7 +149,8 @@ void StageWatch::checkLayout(const Frame& frame, Findings& findings) {
     for (const drawing::Mark& mark : frame.figure.marks) {
         const bool isServer = mark.role == drawing::Role::node && mark.id.kind() == "server";
         const bool isInOtherLane = mark.id.key().starts_with("lane/server/") && mark.find("body");
-        if (!isServer && !isInOtherLane) continue;
+        const bool isLeaving = mark.id.kind() == "left";  // it is drawn for one more step
+        if (!isServer && !isInOtherLane && !isLeaving) continue;
         const drawing::Part* body = mark.find("body");
         const drawing::Rect shape = body ? boundsOf(*body) : drawing::Rect();
         nodes[mark.id.key()] = {mark.place.x, mark.place.y, shape.width, shape.height};

@@ -13,7 +13,7 @@ const latestRun = (page: Page) =>
 test.use(reducedMotion);
 
 test('a scenario’s number becomes its id wherever the link is written', async ({ page }) => {
-    await page.goto('#/embed/sandbox/paxos/5');
+    await page.goto('#/embed/sandbox/paxos/4');
     await expect(page).toHaveURL(/#\/embed\/sandbox\/paxos\/a-late-proposer$/);
     await page.goto('#/sandbox/paxos/3');
     await expect(chooser(page)).toContainText('Dueling proposers');
