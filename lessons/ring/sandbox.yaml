@@ -196,7 +196,7 @@ scenarios:
       expect count(keys.* > 5) = 0
       note "A long arc can overload its server. With **bounded loads**, no server may hold more than 5 of these 20 keys." at shares hide slider why "The average is 4 keys, and the bound allows 1.25 times that."
       trace k11
-      advance
+      step
       expect keys.a = 5
       note "The next point clockwise from k11 belongs to server a, but that server was already full." at "box/a" why "Keys are placed one at a time, and five others reached a first."
       run 20 s
@@ -482,6 +482,7 @@ events:
       - {after: ring.written}
   - event: ring.keys_read
     label: ["{misses} {misses|miss|misses}", Keys read]
+    title: "The database gets {misses} of {keys} {keys|read|reads}."
     at: [database, shares, ring]
     causes:
       - {after: [ring.keys_moved, ring.rebalanced, ring.keys_read]}

@@ -99,6 +99,17 @@ TEST(RingSandbox, AServerThatIsAddedAgainTakesBackItsKeys) {
     EXPECT_EQ(Driver(scenario + "\nadd B").fact("moved.keys"), "ann ed flo gus");
 }
 
+TEST(RingGestures, TheClusterHasASliderADatabaseAndAWayBackForAServer) {
+    Driver user("topic ring\nservers A B C\nvnodes 1\nkeys 12\ndatabase on\nremove B");
+    user.click("left/B");
+    EXPECT_EQ(user.fact("servers"), "A C B");
+    user.click("vnodes");
+    EXPECT_EQ(user.fact("points.B"), "16");
+    EXPECT_NE(user.fact("uncached"), "0");
+    user.click("database");
+    EXPECT_EQ(user.fact("uncached"), "0");
+}
+
 TEST(RingGestures, WithVirtualNodesKeysMoveWhereverTheUserClicks) {
     const std::string scenario = Driver("topic ring").sandbox.content().scenarios[2].script.text;
     EXPECT_NE(Driver(scenario + "\nadd E").fact("moved"), "0");
