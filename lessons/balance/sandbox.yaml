@@ -29,7 +29,7 @@ scenarios:
       note "Slow B still gets every third request. Its queue keeps growing, while A and C have time to spare." at B hide capacity why "Round robin only counts turns. It never looks at how busy a server is."
       run 4 s
       go server.slowed
-      branch "Least connections"
+      branch "Counting requests"
       policy least-connections
       run until requests = 55 and active.C = 0
       expect active.A = 1 and active.B = 2
@@ -40,9 +40,13 @@ scenarios:
       run until active.A = 0
       expect active.B = 2
       note "A reply lowers the count. B replies slowly, so its count stays high and it is picked less often." at B why "The load balancer never measures speed. The counts alone steer requests away from a slow server."
+      go server.slowed
+      branch "Least connections"
+      policy least-connections
+      note "Now both algorithms get the same requests, from the moment that B slows down." at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
       run until requests = 130
       expect queue.B < 3
-      note "**Latency** is the time until the reply. With the same requests, least connections keeps it low." at latency beside "Round robin" show shares latency hide algorithm scores speed try "crash B" "crash B" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
+      note "**Latency** is the time until the reply. Least connections keeps it low." at latency beside "Round robin" show shares latency try "crash B" "crash B" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.
