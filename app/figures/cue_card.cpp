@@ -275,8 +275,10 @@ public:
         : area_(area) {
         if (const Mark* subject = subjectOf(figure, card)) {
             target_ = targetOf(*subject, time);
-            reach_ = boundsOf(at(*subject, time));
-            addHighlight(figure, std::string(subject->id.key()));
+            // The highlight replaces the subject's glow, which makes it smaller.
+            const std::string key = subject->id.key();
+            addHighlight(figure, key);
+            reach_ = boundsOf(at(*findMark(figure, key), time));
         } else {
             // A sentence about the whole run stays clear of all its nodes.
             for (const Mark& mark : figure.marks)

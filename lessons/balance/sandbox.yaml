@@ -222,7 +222,7 @@ scenarios:
       service 150..450 ms
       note "A client's session lives on one server, so all of its requests must go there. These are **sticky sessions**." at balancer hide shares speed latency why "Any other server would not know the client's login or shopping cart."
       run until requests = 1
-      note "**Source hash** divides the hash of the client's address by 3. The remainder picks the server." at balancer why "The same address always gives the same remainder, so the load balancer needs no table of sessions."
+      note "**Source hash** divides the hash of the client's address by 3. The remainder picks the server." at balancer why "An address keeps its remainder until the number of servers changes, so the load balancer needs no table of sessions."
       run until requests = 38
       expect share.B > 0.5
       note "Each client keeps its server, but B gets more than half of the requests. Hashing ignores load." at B show shares try "slow B down" "slow B x3" why "With only five clients, several can easily hash to the same server."

@@ -224,7 +224,7 @@ scenarios:
       given A3 accepted=1.P1=x
       given A5 accepted=1.P1=x
       seed 1
-      note "A1, A3 and A5 have voted for x, so it is chosen. But P2 does not know that, and it wants y." at P2 hide round why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors."
+      note "A1, A3 and A5 voted for x in one ballot, so it is chosen. But P2 does not know that, and it wants y." at P2 hide round why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors."
       propose P2 y
       drop prepare P2->A1
       drop prepare P2->A3
@@ -329,7 +329,7 @@ scenarios:
       propose P1 c
       run until chosen.4 = c
       expect members.4 = A3 A4 A5
-      note "The command in slot 2 made A3, A4 and A5 the acceptors from slot 4 on." at A5 try "crash A1 and A2, then propose" "crash A1" "crash A2" "propose P1 d" why "A change takes effect α slots later, and α is 2 here. Everyone reads the same log, so all agree on each slot's acceptors."
+      note "The command in slot 2 made A3, A4 and A5 the acceptors from slot 4 on." at A5 try "crash A1 and A2, then propose" "crash A1" "crash A2" "propose P1 d" why "A change takes effect α slots later, and α is 2 here. A real system copies the earlier slots before it retires the old acceptors."
 actions:
   - verb: propose
     label: Propose a value
@@ -528,6 +528,7 @@ rules:
         values: "slot {slot} waits"
         flaws: [ignores-alpha]
 events:
+  - {event: flaw.switched, label: Rule changed, title: ["Flaw switched: {flaw}.", A flaw is switched on or off.]}
   - event: paxos.proposed
     label: ["{proposer} gets {value}", New value]
     cases:

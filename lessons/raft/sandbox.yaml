@@ -37,7 +37,7 @@ scenarios:
       note "Each server votes once per term, and only if the candidate's log is at least as up to date as its own." at S3 why "A candidate with an older log could erase a write that clients already rely on."
       run until leaders != none
       expect leaders = S4 and S4.term = 2
-      note "Three of five is a **majority**, so S4 wins. Only two votes are left for any rival." at S4 offer "Cut S4 off" why "Any two majorities share a server, and that server votes only once in a term."
+      note "Three of five is a **majority**, so S4 wins. No rival can also get three votes." at S4 offer "Cut S4 off" why "Any two majorities share a server, and that server votes only once in a term."
       settle
       partition S4 | S1 S2 S3 S5
       run until messages != none
@@ -104,7 +104,7 @@ scenarios:
       timeout S1
       settle
       partition S1 S2 S3 | S4 S5
-      note "A write is committed once a majority stores it. Could a later leader come from the minority, and erase it?" at S5 offer "Write x=1" why "Followers copy their leader's log, so a leader that lacked the write would destroy it."
+      note "A committed write may be stored on only three servers. Could one of the other two become the leader, and erase it?" at S5 offer "Write x=1" why "Followers copy their leader's log, so a leader that lacked the write would destroy it."
       request S1 x=1
       run until S1.commit = 1
       expect count(S*.terms = 1) = 3
@@ -119,7 +119,7 @@ scenarios:
       run until S2.term = 2 and S3.term = 2
       run 3 ms
       expect S2.voted = none and S3.voted = none
-      note "S2 and S3 refuse, because their logs are more **up to date** than S4's." at S3 why "A vote request describes the candidate's last entry. A later term wins, and with equal terms, the longer log wins."
+      note "S2 and S3 refuse, because their logs are more **up to date** than S4's." at S3 why "A voter compares the last entries of the two logs. The entry with the later term wins, and then the longer log."
       settle
       expect leaders = none and count(S*.voted = S4) = 2
       note "S4 gets only two votes. Any three voters would include one of the three servers that stored x=1." at S4 why "Two majorities of the same five servers always overlap."
@@ -171,7 +171,7 @@ scenarios:
       crash S3
       run 100 ms
       expect leaders = none and count(S*.role = follower) = 4
-      note "Nobody tells the followers. Until one of their timers runs out, the cluster accepts no writes." at S1 why "A shorter timeout would end the outage sooner, but would mistake more slow leaders for crashed ones."
+      note "Nobody tells the followers. Until they time out and elect a new leader, the cluster accepts no writes." at S1 why "A shorter timeout would end the outage sooner, but would mistake more slow leaders for crashed ones."
       run until count(S*.role = candidate) >= 1
       run 4 ms
       expect S1.role = candidate and S1.term = 2
@@ -192,7 +192,7 @@ scenarios:
       seed 1
       timeout S1
       settle
-      note "A write stored on only one server could be lost in a crash. The leader, S1, must copy it to the others." at S1 offer "Write x=1" why "A write is committed once a majority stores it. Every later leader is then sure to have it."
+      note "A write stored on only one server could be lost in a crash. The leader, S1, must copy it to the others." at S1 offer "Write x=1" why "A write of the leader's own term is committed once a majority stores it. Every later leader then has it."
       request S1 x=1
       run 4 ms
       expect S1.commit = 0
@@ -587,7 +587,7 @@ events:
     cases:
       - {flawed: yes, if: "{voter}.voted = {candidate} and {voter}.term = {term}"}
   - {event: raft.term_adopted, if: "{server}.term = {term}"}
-  - {event: raft.commit_withheld, if: "{server}.commit < {index}"}
+  - {event: raft.commit_withheld, title: "{server} cannot mark index {index} committed yet.", if: "{server}.commit < {index}"}
   - {event: raft.commit_learned, if: "{server}.commit = {index}"}
   - {event: raft.heartbeat_sent, if: "{server}.role = leader"}
   - event: raft.vote_denied

@@ -5,6 +5,7 @@
 
 #include "drawing/legibility.h"
 #include "figures/view.h"
+#include "lesson/link_ids.h"
 #include "lesson/sandbox.h"
 
 namespace lockstep::testing {
@@ -51,7 +52,8 @@ TEST(LaneDiagrams, AreLegibleInEveryScenarioOfTheComparedTopics) {
 }
 
 TEST(LaneDiagrams, AreLegibleWithManyNodes) {
-    expectLegibleLanes("balance", 6, {{"servers", "100"}, {"arrivals", "80"}});
+    expectLegibleLanes("balance", lesson::findScenario("balance", "power-of-two-choices").index,
+                       {{"servers", "100"}, {"arrivals", "80"}});
     expectLegibleLanes("paxos", 2, {{"proposers", "5"}});
     expectLegibleLanes("retry", 2, {{"clients", "40"}, {"jitter", "full"}});
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "driver.h"
+#include "lesson/link_ids.h"
 #include "script/recording.h"
 #include "session/run/run_queries.h"
 #include "session/sandbox/setting_scale.h"
@@ -116,7 +117,8 @@ TEST(BeforeTheFirstStep, EditsKeepTheActionsAheadAndAutosaveOnlyTheOriginal) {
 
 TEST(BeforeTheFirstStep, EditsOfAScenarioAreNotAutosaved) {
     Driver user("topic paxos");
-    ASSERT_EQ(user.sandbox.openScenario(0), "");
+    const std::size_t scenario = lesson::findScenario("paxos", "a-chosen-value-is-final").index;
+    ASSERT_EQ(user.sandbox.openScenario(scenario), "");
     int autosaves = 0;
     countAutosaves(user, autosaves);
     user.click("add-node");

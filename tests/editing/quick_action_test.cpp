@@ -4,6 +4,7 @@
 
 #include "editing/driver.h"
 #include "lesson/lesson.h"
+#include "lesson/link_ids.h"
 #include "script/recording.h"
 #include "session/diagram/action_form.h"
 #include "session/run/run_editor.h"
@@ -65,7 +66,10 @@ TEST(QuickActions, EveryOtherTopicHasANodeThatAClickStopsAndStarts) {
         const std::string id = topic->info().id;
         SCOPED_TRACE(id);
         Driver user("topic " + id);
-        ASSERT_EQ(user.sandbox.openScenario(0), "");
+        // In the breaker's first scenario, a click makes the service hang instead.
+        const char* scenario = id == "breaker" ? "trip-and-recover" : nullptr;
+        ASSERT_EQ(
+            user.sandbox.openScenario(scenario ? lesson::findScenario(id, scenario).index : 0), "");
         std::string item;
         for (const drawing::Mark& mark : user.figure().marks)
             if (item.empty() && mark.id.kind() == "server") item = mark.id.key();

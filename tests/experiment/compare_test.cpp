@@ -3,6 +3,7 @@
 
 #include "experiment/built_in.h"
 #include "experiment/experiment_file.h"
+#include "lesson/run.h"
 #include "script/player.h"
 #include "script/reader.h"
 #include "script/recording.h"
@@ -277,7 +278,11 @@ TEST_F(CompareModel, LongLanesAreSimulatedInTheBackgroundAndCanBeStopped) {
 }
 
 TEST_F(CompareModel, AHandPlacedRingIsHashedOnlyOnRequest) {
-    start("ring");
+    std::vector<Fault> errors;
+    const char* script =
+        "topic ring\nservers A B C\nvnodes 1\nkey-positions k1=32% k2=75% k3=48%\n"
+        "given A at.0=44%\ngiven B at.0=70%\ngiven C at.0=19%\nadd D\n";
+    simulation.run.adopt(lesson::playScript({script, {}}, catalog, errors), {});
     compare();
     controller.edit([](Experiment& next) { next.measure = "deviation"; });
     const experiment::Workload placed = controller.comparison().workload;

@@ -209,7 +209,7 @@ TEST_F(Learning, EveryKindOfSearchResultOpens) {
     openResult(u"find a key scenario"_s, u"ring/find-a-key"_s);
     ASSERT_TRUE(window->isInWorkspace());
     EXPECT_EQ(std::string(session().topic().id), "ring");
-    EXPECT_EQ(session().sandbox().scenario(), 1U);
+    EXPECT_EQ(session().sandbox().example()->id, "find-a-key");
     openResult(u"structure of a Raft log"_s, u"raft/log-structure"_s);
     EXPECT_FALSE(window->figureScreens().areas().empty());
     openResult(u"a proposer always proposes its own value"_s, u"M13"_s);

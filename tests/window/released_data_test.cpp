@@ -348,7 +348,8 @@ TEST_F(ReleasedData, Version070ResumesEachTopic) {
     EXPECT_EQ(fact("S3.role"), "leader");
     resume("paxos", "a-chosen-value-is-final", 17, 0.01);
     EXPECT_EQ(fact("A2.promised"), "1.P2");
-    resume("ring", "a-server-joins", 2, 0.02);
+    // That scenario has another script now, so the old one opens as the user's own run.
+    resume("ring", "none", 2, 0.02);
     EXPECT_EQ(fact("moved"), "3");
 }
 

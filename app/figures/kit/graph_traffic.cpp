@@ -267,11 +267,16 @@ private:
         const auto isCovered = [](const Traveler& one) { return one.isCovered; };
         const auto covered =
             static_cast<std::size_t>(std::count_if(travelers.begin(), travelers.end(), isCovered));
-        if (covered == 0 ||
-            !placeOfCount(graph_, traffic_.omitted + covered, withRoutes(travelers)))
-            return travelers;
-        std::vector<GraphMessage> drawn;
+        if (covered == 0) return travelers;
         auto traveler = travelers.begin();
+        if (!placeOfCount(graph_, traffic_.omitted + covered, withRoutes(travelers))) {
+            // Without its chip, such a message covers less.
+            for (GraphMessage& message : traffic_.messages)
+                if (message.state == MessageState::inFlight && (traveler++)->isCovered)
+                    message.chip = {};
+            return travelers;
+        }
+        std::vector<GraphMessage> drawn;
         for (GraphMessage& message : traffic_.messages)
             if (message.state != MessageState::inFlight || !(traveler++)->isCovered)
                 drawn.push_back(std::move(message));
