@@ -5,20 +5,18 @@
 
 #include "drawing/legibility.h"
 #include "figures/view.h"
-#include "lesson/link_ids.h"
 #include "lesson/sandbox.h"
 
 namespace lockstep::testing {
 namespace {
 
-// Checks two and three lanes of a sandbox scenario, in a window of 1366 by 768 pixels.
-void expectLegibleLanes(const std::string& topic, std::size_t scenario,
+// Checks two and three lanes of a scenario, in a window of 1366 by 768 pixels.
+void expectLegibleLanes(const std::string& topic, const lesson::Sandbox::Example& example,
                         const experiment::Changes& settings = {}) {
     constexpr drawing::Size region{690 / figures::screenScale, 490 / figures::screenScale};
     constexpr double header = 40 / figures::screenScale;
     static const Catalog catalog = allTopics();
     static const figures::FigureCatalog diagrams = figures::allFigures();
-    const auto& example = lesson::builtInSandbox(topic).scenarios.at(scenario);
     const Duration duration(static_cast<std::int64_t>(diagrams.find(topic)->pace * 20e6));
     for (const int count : {2, 3}) {
         SCOPED_TRACE(topic + ": " + example.name + ", lanes: " + std::to_string(count));
@@ -46,16 +44,20 @@ void expectLegibleLanes(const std::string& topic, std::size_t scenario,
 
 TEST(LaneDiagrams, AreLegibleInEveryScenarioOfTheComparedTopics) {
     for (const char* topic : {"balance", "breaker", "design", "retry", "ring", "raft", "paxos"}) {
-        for (std::size_t i = 0; i < lesson::builtInSandbox(topic).scenarios.size(); ++i)
-            expectLegibleLanes(topic, i);
+        for (const lesson::Sandbox::Example& example : lesson::builtInSandbox(topic).scenarios)
+            expectLegibleLanes(topic, example);
     }
 }
 
 TEST(LaneDiagrams, AreLegibleWithManyNodes) {
-    expectLegibleLanes("balance", lesson::findScenario("balance", "power-of-two-choices").index,
-                       {{"servers", "100"}, {"arrivals", "80"}});
-    expectLegibleLanes("paxos", 2, {{"proposers", "5"}});
-    expectLegibleLanes("retry", 2, {{"clients", "40"}, {"jitter", "full"}});
+    lesson::Sandbox::Example pool;
+    pool.script.text =
+        "topic balance\nservers 8\npolicy two-choices\nservice 600..1600 ms\nrun 6 s\n";
+    expectLegibleLanes("balance", pool, {{"servers", "100"}, {"arrivals", "80"}});
+    expectLegibleLanes("paxos", lesson::builtInSandbox("paxos").scenarios.at(2),
+                       {{"proposers", "5"}});
+    expectLegibleLanes("retry", lesson::builtInSandbox("retry").scenarios.at(2),
+                       {{"clients", "40"}, {"jitter", "full"}});
 }
 
 }  // namespace
