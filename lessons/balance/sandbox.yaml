@@ -46,7 +46,7 @@ scenarios:
       note "Now both algorithms get the same requests, from the moment that B slows down." at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
       run until requests = 130
       expect queue.B < 3
-      note "**Latency** is the time until the reply. Least connections keeps it low." at latency beside "Round robin" show shares latency try "crash B" "crash B" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
+      note "**Latency** is the time to reply. Least connections keeps it low." at latency beside "Round robin" show shares latency try "crash B" "crash B" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.

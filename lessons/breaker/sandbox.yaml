@@ -72,7 +72,7 @@ scenarios:
       expect checkouts-failed = 4
       note "The outage and the shoppers were the same. With only a timeout, 20 checkouts failed. With a breaker too, only 4 did." at caller show total beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
       run 500 ms
-      note "Those are the breaker's three states. Can you use the sliders on Reviews to make it open and close over and over?" at gate show states history sliders try "make half of the calls fail" "errors 50 %" why "This breaker trips on any three failures in a row, even if they are only bad luck."
+      note "These are its three states. Try the sliders." at gate show states history sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.

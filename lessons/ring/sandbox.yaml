@@ -4,7 +4,7 @@ scenarios:
     id: a-server-joins
     description: A cache gets a fourth server, first with mod N and then with a hash ring. Count the reads that reach the database.
     chart: moved
-    actions: [add, remove, trace]
+    actions: [{verb: add, label: Add, quick: yes}, {verb: remove, label: Remove, quick: yes}, {verb: trace, label: Look up, quick: yes, rotate: yes}]
     settings: [scheme, keys]
     panels: [cluster]
     rules: [Look up a key, A server joins, A server leaves, After any change]
@@ -22,7 +22,7 @@ scenarios:
       note "Three cache servers share twelve keys. Each key is **hashed** to a number. That number mod 3 picks its server." at formula hide database tally comparison slider offer "Add a server" why "Mod 3 is the remainder after dividing by 3, so it is always 0, 1 or 2: one value for each server."
       add D
       expect moved = 9 and uncached = 9 and owner.ann = A
-      note "Add server D, and mod 3 becomes mod 4. Nine keys now belong to a server that does not have them." at tally show tally offer "Read every key" why "A key stays only if its hash has the same remainder for both 3 and 4. On average, one key in four does."
+      note "Add server D, and mod 3 becomes mod 4. Most keys move." at tally show tally offer "Read" why "A key stays only if its hash has the same remainder for both 3 and 4. On average, one key in four does."
       read-all
       expect misses = 9 and uncached = 0
       note "Each moved key is a **cache miss**, so nine of twelve reads hit the database. That surge can overload it." at database show database why "The database is sized for the few reads that normally miss, not for three quarters of all keys at once."
@@ -44,15 +44,15 @@ scenarios:
       note "That is **consistent hashing**. On average, adding the Nth server moves only 1/N of the keys." at tally show tally comparison hide bins offer "Read every key" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
       read-all
       expect misses = 3
-      note "Only three reads miss. Add a 100th server, and about 1% of keys would miss, against 99% with mod N." at database show bins database offer "Remove B" why "Adding the Nth server moves about 1/N of the keys on a ring. With mod N, that is the share that stays."
+      note "Only three miss. A 100th server moves about 1% of keys, or 99% with mod N." at database show bins database offer "Remove B" why "Adding the Nth server moves about 1/N of the keys on a ring. With mod N, that is the share that stays."
       remove B
       expect moved.keys = ann ed flo gus and keys.D = 7 and uncached = 4
       note "Remove server B, and only its own four keys move, to the next server clockwise." at "spot/B/0" hide tally database offer "Read every key" why "B's arc merges with the next one. No other key gets a new owner."
       read-all
       expect misses = 4 and uncached = 0
-      note "B's cache is gone, so server D fetches those four keys from the database. The other eight are still hits." at database show database why "A cache holds only copies. Losing a server costs some misses, but no data."
+      note "B's cache is gone, so server D fetches those four keys from the database. The others still hit." at database show database why "A cache holds only copies. Losing a server costs some misses, but no data."
       expect keys.D = 7 and keys.C = 1
-      note "But now server D has seven keys, and server C has one. A few random positions divide a ring unevenly." at "point/D/0" hide database try "bring B back" "add B" why "Hashing does not space the servers equally, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
+      note "But now D has seven keys, and C one. A few random positions divide a ring unevenly." at "point/D/0" hide database try "restore B" "add B" why "Hashing does not space the servers equally, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
   - name: Virtual nodes
     id: virtual-nodes
     description: Each server gets many points on the ring, so the load evens out and a lost server's keys scatter.

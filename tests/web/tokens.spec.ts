@@ -18,7 +18,8 @@ test('a sentence waits until the picture has come to rest', async ({ page }) => 
     await page.goto('#/sandbox/ring');
     await expect(item(page, 'cue')).toBeVisible();
     const opening = await narration(page).innerText();
-    const duringMotion = await button(page, /^Next/).evaluate(async (next: HTMLElement) => {
+    const control = page.locator('[data-command=next]');
+    const duringMotion = await control.evaluate(async (next: HTMLElement) => {
         next.click();
         await new Promise(requestAnimationFrame);
         return document.querySelectorAll('[data-i^="cue"], .narration p').length;

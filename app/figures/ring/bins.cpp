@@ -269,6 +269,7 @@ private:
             return (bottom_ - top_) / std::ceil(fullest / columns);
         };
         for (const bool hasHashes : {true, false}) {
+            if (hasHashes && scene_.isPlain && hasCircle_) continue;  // the ring shows them
             double width = 0;
             for (protocol::KeyIndex key = 0; key < scene_.keys().size(); ++key) {
                 const std::string name = scene_.keys().names.name(key);
