@@ -202,7 +202,8 @@ std::vector<Panel> tablePanels(const Moment& moment, const Extent& extent, const
     // The view changes take the place of the replies, whose results are also on the client's card.
     const bool hasViews = extent.view > 0 || view.needs.spareRoom;
     Table log = logTable(moment, extent);
-    if (view.needs.spareRoom && world.nodeCount() <= 4) log.minRows = 2 * world.nodeCount();
+    if (view.needs.spareRoom && world.nodeCount() <= 4)
+        log.minRows = std::size_t{2} * world.nodeCount();
     return {tablePanel("log", std::move(log), view, PanelKind::table),
             tablePanel("views", viewsTable(world), view,
                        hasViews ? PanelKind::table : PanelKind::extra),
