@@ -52,7 +52,7 @@ std::string fillTemplate(std::string_view pattern, const EventFields& fields,
         if (!value) return {};
         result.append(pattern.substr(0, open));
         pattern.remove_prefix(close + 1);
-        result += isFact ? *value : text::valueBefore(pattern, std::move(*value));
+        result += isFact ? *value : text::valueBefore(pattern, *value);
     }
 }
 
