@@ -21,17 +21,14 @@ struct Needs {
     bool spareRoom = false;
     // A place for the button that adds a node.
     bool addButton = false;
-    // The panels that are mostly text. Otherwise, a headline does their job.
-    bool textPanels = true;
     // A number on every request, because prepared text may name it. Otherwise, only the request
     // that the user follows has one.
     bool requestNumbers = true;
 };
 
 enum class ShownIn : std::uint8_t {
-    page,  // of a lesson, a lecture or an export, whose steps are known
-    sandbox,
-    projector,  // a live run
+    page,     // of a lesson, a lecture or an export, whose steps are known
+    sandbox,  // also on a projector
     comparison,
     frame,  // of the figure builder
     worksheet,
@@ -42,8 +39,6 @@ constexpr Needs needsOf(ShownIn setting) {
         case ShownIn::page: break;
         case ShownIn::sandbox:
             return {.spareRoom = true, .addButton = true, .requestNumbers = false};
-        case ShownIn::projector:
-            return {.spareRoom = true, .textPanels = false, .requestNumbers = false};
         case ShownIn::comparison: return {.miniature = true};
         case ShownIn::frame: return {.still = true};
         case ShownIn::worksheet: return {.still = true, .blanks = true};

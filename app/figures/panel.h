@@ -3,8 +3,10 @@
 // minimum size up. Sizes are in the units of drawing::size, before the figure is scaled.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <set>
+#include <string_view>
 
 #include "drawing/figure.h"
 #include "figures/animation.h"
@@ -120,6 +122,10 @@ struct ViewState {
     Instant instant = {};
     // Notation that a scenario has not introduced yet, such as "term". Its space stays reserved.
     std::vector<std::string> hiddenNotation = {};
+
+    bool hides(std::string_view notation) const {
+        return std::ranges::count(hiddenNotation, notation) > 0;
+    }
 };
 
 }  // namespace lockstep::figures

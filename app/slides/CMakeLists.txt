@@ -6,7 +6,6 @@ add_library(lockstep_slides STATIC
     html.cpp
     image_header.cpp
     live_deck.cpp
-    live_diagram.cpp
     live_page.cpp
     note_check.cpp
     page_breaks.cpp page_layout.cpp

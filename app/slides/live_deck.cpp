@@ -10,7 +10,6 @@
 #include "drawing/text_width.h"
 #include "figures/kit/marks.h"
 #include "session/presentation/presentation_actions.h"
-#include "slides/live_diagram.h"
 #include "slides/live_page.h"
 #include "slides/unseen_way.h"
 
@@ -51,7 +50,6 @@ LiveDeck::LiveDeck(session::PresentationController& player, session::Simulation&
         from.branch = deck_[stop].at.branch;  // a copy of a run may number its branches differently
         return playsUnseen(from, deck_[stop], renderer_, figures_);
     };
-    simulation_.run.replaced.subscribe(lifetime_, [this] { liveFigures_.reset(); });
     // On a slide, a stray click must not start a "what if".
     simulation_.diagram.takesBackgroundClick = [this](bool hasEffect) {
         const bool isSlide = player_.mode() == session::PresentationMode::slide;
@@ -140,22 +138,15 @@ void LiveDeck::layOutLiveRun(drawing::Size size) {
     slide_ = titleSlide(cue ? cue->plainSentence() : "", {});
     slide_.layout = lesson::SlideLayout::wide;
     pages_ = {{size, 0, slide_.title, {}, {}}};
-    Placement wanted = livePlacement(size, options_.needsColumn);
-    wanted.labelPoints *= options_.zoom;
+    placement_ = livePlacement(size, options_.needsColumn);
+    placement_.labelPoints *= options_.zoom;
     // A "what if" opens with the settings beside it, which must not crowd out any panel.
-    if (player_.stop()) wanted.labelPoints *= wanted.diagram.width / size.width;
-    if (std::exchange(placement_, wanted) == wanted && liveFigures_) return;
-    const Timeline& run = simulation_.run.timeline();
-    if (const figures::TopicFigures* topic = figures_.find(run.topic().info().id)) {
-        liveFigures_ = std::make_shared<const figures::TopicFigures>(
-            withLiveLayout(*topic, run, placement_.diagramSize()));
-    }
+    if (player_.stop()) placement_.labelPoints *= placement_.diagram.width / size.width;
 }
 
 void LiveDeck::layOutSlide(drawing::Size size) {
     constexpr double narrationHeight = 220;
     const Options& options = options_;
-    liveFigures_.reset();
     if (size != renderer_.pages().size()) fitted_.clear();
     renderer_.resize(size);
     slide_ = showsTitle_ ? *title_ : currentSlide();

@@ -43,8 +43,6 @@ public:
     const Placement& placement() const { return placement_; }
     // Without a stop, and in a "what if", the stage fills the page.
     bool isLive() const { return player_.isLive() && simulation_.run.hasTimeline(); }
-    // Draws a live run in place of the topic's own figures. Otherwise null.
-    const std::shared_ptr<const figures::TopicFigures>& liveFigures() const { return liveFigures_; }
 
     // Runs one of session::presentationKeys(). False if the front end has to do that.
     bool runCommand(std::string_view id);
@@ -98,7 +96,6 @@ private:
     Renderer renderer_;
     std::vector<Slide> deck_;              // on the runs of Presentation::ahead
     std::map<std::size_t, Slide> fitted_;  // those seen so far on a screen that is not 16:9
-    std::shared_ptr<const figures::TopicFigures> liveFigures_;
     std::optional<Slide> title_;
     bool showsTitle_ = false;
     Options options_;  // of the last layout

@@ -179,10 +179,6 @@ void StageView::setSlideArea(drawing::Size size) {
     if (std::exchange(slideArea_, size) != size) rebuild(false);
 }
 
-void StageView::setLiveFigures(const std::shared_ptr<const figures::TopicFigures>& live) {
-    if (std::exchange(session_.presenter().liveFigures, live) != live) moved(session::Move::jump);
-}
-
 session::Viewport StageView::viewport() const {
     if (slideArea_) return {.pixels = *slideArea_, .isSlide = true};
     const QSizeF pixels = stage_->viewport()->size();

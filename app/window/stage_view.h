@@ -44,8 +44,6 @@ public:
     session::Viewport viewport() const;
     // In a presentation, the diagram has this size, in its own units.
     void setSlideArea(drawing::Size size);
-    // The fixed layout of a live run on the projector, or null.
-    void setLiveFigures(const std::shared_ptr<const figures::TopicFigures>& live);
     // The frame without its controls, at its size on screen or at another one.
     std::optional<drawing::Figure> stillFigure(std::optional<drawing::Size> pixels = {}) const;
     // The current step as the stage shows it, for an export. Requires a run.

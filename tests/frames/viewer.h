@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 
+#include "drawing/projector.h"
 #include "frames/frame.h"
 #include "lesson/stops.h"
 #include "session/playback/timeline_model.h"
@@ -27,7 +28,9 @@ struct Screen {
 // The diagram's part of a window of 1366 by 768, without and with Inspect.
 inline constexpr Screen windowScreen{"window", {{1366, 630}}};
 inline constexpr Screen inspectScreen{"inspect", {{1000, 560}}};
-inline constexpr Screen projectorScreen{"projector", {{1280, 720}, 1, 19.0 / 11}};
+inline constexpr Screen projectorScreen{
+    "projector",
+    {.pixels = {1280 / drawing::projectedScale, 720 / drawing::projectedScale}, .isSlide = true}};
 inline constexpr Screen phoneScreen{"phone", {{360, 480}}, true};
 inline constexpr std::array allScreens{windowScreen, phoneScreen, projectorScreen, inspectScreen};
 

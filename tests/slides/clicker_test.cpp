@@ -154,12 +154,11 @@ TEST_F(ClickerTest, AWhatIfHasTheStandardPanelsAndLeavesTheSlideUnchanged) {
     ASSERT_TRUE(deck->isLive());
     for (const bool showsSettings : {true, false}) {
         deck->layOut({.needsColumn = showsSettings});
-        ASSERT_NE(deck->liveFigures(), nullptr);
-        const drawing::Figure live =
-            buildFigure(*deck->liveFigures(), simulation.run.timeline().moment(),
-                        {deck->placement().diagramSize(), false});
+        simulation.presenter.useFigures(topics);
+        const drawing::Figure live = *simulation.presenter.frame(
+            {.pixels = deck->placement().diagramSize(), .isSlide = true});
         EXPECT_NE(findMark(live, "server/S1"), nullptr);
-        EXPECT_NE(findMark(live, "cell/S1/1"), nullptr) << showsSettings;
+        EXPECT_NE(findMark(live, "log/empty"), nullptr) << showsSettings;
     }
     EXPECT_TRUE(simulation.flow.view().panels.empty());
     EXPECT_TRUE(simulation.flow.view().emphasis.empty());

@@ -42,18 +42,19 @@ struct Projector {
             tick();
         deck->layOut({.screen = screen});
     }
-    drawing::Figure diagram() {
-        simulation.presenter.liveFigures = deck->liveFigures();
-        return *simulation.presenter.frame(
-            {.pixels = deck->placement().diagramSize(), .isSlide = true});
+    session::Viewport viewport() const {
+        return {.pixels = deck->placement().diagramSize(), .isSlide = true};
     }
+    drawing::Figure diagram() { return *simulation.presenter.frame(viewport()); }
     figures::PanelLayout layout() const {
+        const figures::View view = simulation.presenter.view(viewport());
         const figures::Diagram all =
-            deck->liveFigures()->diagram(simulation.run.timeline().moment(), {});
+            diagramFor(*simulation.presenter.topic(), simulation.run.timeline().moment(), view);
+        const std::vector<std::string> names = panelsShown(all, view);
         std::vector<const figures::Panel*> shown;
         for (const figures::Panel& panel : all.panels)
-            if (panel.kind == figures::PanelKind::essential) shown.push_back(&panel);
-        return layOutPanels(shown, deck->placement().diagramSize(), 0);
+            if (std::ranges::count(names, panel.name) > 0) shown.push_back(&panel);
+        return layOutPanels(shown, viewport().pixels, 0);
     }
     std::string sentence() const {
         return simulation.presenter.cue() ? simulation.presenter.cue()->plainSentence() : "";
@@ -84,6 +85,19 @@ TEST(LiveRun, EveryScenarioKeepsItsLayoutAndItsTextSize) {
                 EXPECT_TRUE(isSame);
             }
         }
+    }
+}
+
+TEST(LiveRun, AFirstScenarioHasNoPanelThatTheWindowLacks) {
+    for (const char* topic : {"raft", "paxos", "balance", "breaker", "ring"}) {
+        Projector projector;
+        projector.presentRun(topic);
+        const session::Presenter& presenter = projector.simulation.presenter;
+        const std::vector<std::string> inWindow = presenter.shownPanels({{1366, 630}});
+        EXPECT_THAT(
+            presenter.shownPanels(projector.viewport()),
+            testing::AllOf(testing::IsSubsetOf(inWindow), testing::Contains(inWindow.at(0))))
+            << topic;
     }
 }
 

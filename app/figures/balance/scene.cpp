@@ -232,7 +232,7 @@ Scene::Scene(const Moment& moment, ViewState state)
         moment.history->actionAt(moment.step).verb == topicAction(core::BalanceVerb::decide).verb;
 }
 
-bool Scene::shows(std::string_view notation) const { return !isHiddenNotation(view, notation); }
+bool Scene::shows(std::string_view notation) const { return !view.hides(notation); }
 
 const core::Score* Scene::score(ServerId id) const {
     if (!pick || !after.scores.value || age < scoring().start) return nullptr;

@@ -414,7 +414,7 @@ private:
     }
 
     void addRule() {
-        if (std::ranges::count(scene_.view.hiddenNotation, commentaryNotation) > 0) return;
+        if (scene_.view.hides(commentaryNotation)) return;
         const bool isInTray = lanes_.front().gate.guard && lanes_.front().gate.trayHeight > 0;
         const bool isBusy = scene_.view.animation.isFullSpeed;
         Phrase rule = nextRuleOf(scene_, world_.shown);

@@ -361,9 +361,7 @@ ShopLayout::ShopLayout(const Scene& scene, const Rect& whole)
     threads = threadSlots(scene.world, pool);
 }
 
-bool hides(const Scene& scene, std::string_view notation) {
-    return std::ranges::count(scene.view.hiddenNotation, notation) > 0;
-}
+bool hides(const Scene& scene, std::string_view notation) { return scene.view.hides(notation); }
 
 bool drawsShop(const Scene& scene) {
     return scene.world.around.checkouts && !scene.many() && core::hostCount(scene.world) == 1 &&

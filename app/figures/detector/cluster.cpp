@@ -353,8 +353,7 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     const auto& world = moment.after->as<World>();
     const std::size_t count = world.cluster.size();
     Placement place{Dock::center, {172, std::max(200.0, Rows::heightAt(world, 32))}, {236, 330}};
-    if (world.isLease())
-        place = {Dock::center, {410, view.needs.textPanels ? 350.0 : 344.0}, {440, 400}};
+    if (world.isLease()) place = {Dock::center, {410, 350}, {440, 400}};
     if (world.isSwim()) place = {Dock::center, {400, count <= 4 ? 300.0 : 330.0}, {560, 350}};
     if (view.needs.still && !world.isHeartbeat()) place.minimum.height = maxFrameHeight;
     if (world.isSwim() && count > maxRoomyMembers) place.minimum = {680, 400};

@@ -86,16 +86,16 @@ bool isRingCrowded(const NodeGraph& graph) {
 void removeHiddenNotation(Figure& figure, std::size_t firstMark, const ViewState& view) {
     const auto isHidden = [&](const Mark& mark) {
         const std::string_view kind = mark.id.kind();
-        if (kind == "term") return isHiddenNotation(view, notation::term);
-        if (kind == "votes" || kind == "quorum") return isHiddenNotation(view, notation::tally);
+        if (kind == "term") return view.hides(notation::term);
+        if (kind == "votes" || kind == "quorum") return view.hides(notation::tally);
         return (kind == "cell" || kind == "discarded" || kind == "earlier-entries") &&
-               isHiddenNotation(view, notation::log);
+               view.hides(notation::log);
     };
     const auto first = figure.marks.begin() + static_cast<std::ptrdiff_t>(firstMark);
     for (auto mark = first; mark != figure.marks.end(); ++mark) {
         std::erase_if(mark->parts, [&](const Part& one) {
-            return (one.key.ends_with("term") && isHiddenNotation(view, notation::term)) ||
-                   (one.key.starts_with("timer") && isHiddenNotation(view, notation::timer));
+            return (one.key.ends_with("term") && view.hides(notation::term)) ||
+                   (one.key.starts_with("timer") && view.hides(notation::timer));
         });
     }
     figure.marks.erase(std::remove_if(first, figure.marks.end(), isHidden), figure.marks.end());
@@ -307,10 +307,6 @@ private:
 };
 
 }  // namespace
-
-bool isHiddenNotation(const ViewState& view, std::string_view name) {
-    return std::count(view.hiddenNotation.begin(), view.hiddenNotation.end(), name) > 0;
-}
 
 void addRoleShape(Mark& mark, const RoleLook& role, double radius, std::string_view fact) {
     const double width = role.isHexagon && radius >= minServerRadius ? 2.2 : 1.3;

@@ -28,7 +28,6 @@ inline constexpr const char* log = "log";
 inline constexpr const char* timer = "timer";
 inline constexpr const char* tally = "tally";
 }  // namespace notation
-bool isHiddenNotation(const ViewState& view, std::string_view name);
 
 struct ServerGraph {
     struct Entry {

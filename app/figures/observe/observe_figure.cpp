@@ -135,7 +135,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     const Step step(moment);
     const shop::RequestNumber request = shownRequest(step.after);
     const std::uint32_t scrolled = view.firstColumn;
-    const bool showsDetails = !isHiddenNotation(view, "details");
+    const bool showsDetails = !view.hides("details");
     Panel trace{
         "trace", {}, [step, request, scrolled, showsDetails](Figure& figure, const Rect& area) {
             addWaterfall(figure, step, tracedRequest(step.after, request), area, scrolled,

@@ -103,7 +103,7 @@ public:
           world_(step.after),
           request_(view.needs.blanks ? 0 : request),
           showsTiming_(showsTiming),
-          showsDetails_(!isHiddenNotation(view, "details")) {
+          showsDetails_(!view.hides("details")) {
         const double radius = std::clamp(
             std::min(area.width / 14, (area.height - 2 * pillSpace - 16) / 4), 27.5, 48.0);
         graph_ = graphOf(world_, area, radius);

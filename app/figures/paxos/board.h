@@ -42,9 +42,7 @@ struct BoardScene {
     const Board& board;
     BoardLayout layout;
 
-    bool shows(const char* notation) const {
-        return std::ranges::count(view.hiddenNotation, notation) == 0;
-    }
+    bool shows(const char* notation) const { return !view.hides(notation); }
 };
 
 // Adds the links, the partition and the messages, once everything else is drawn.

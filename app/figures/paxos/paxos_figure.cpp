@@ -81,7 +81,6 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
         panels.push_back(tablePanel("slots", slotTable(moment, extent), view,
                                     view.needs.still ? PanelKind::essential : PanelKind::table));
     }
-    if (!view.needs.textPanels) return diagram;
     if (view.needs.miniature) {
         panels.push_back(tablePanel("compact", phasesByProposer(world, *attempts), view));
         panels.push_back(tablePanel("compact", recentPhases(world, extent, *attempts), view));

@@ -82,8 +82,8 @@ Panel liveLogsPanel(const Scene& scene, const ViewState& view) {
     const bool isPointedAt = pointed == "log" || pointed == "cell";
     Panel logs = tablePanel("logs", liveLogTable(scene, isPointedAt, view.needs.spareRoom), view,
                             PanelKind::table);
-    if (scene.room.last == 0 && view.needs.textPanels) logs.draw = addEmptyNote;
-    if (isHiddenNotation(view, notation::log)) logs.draw = [](Figure&, const Rect&) {};
+    if (scene.room.last == 0) logs.draw = addEmptyNote;
+    if (view.hides(notation::log)) logs.draw = [](Figure&, const Rect&) {};
     return logs;
 }
 

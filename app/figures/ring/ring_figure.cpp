@@ -58,7 +58,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     if (!view.needs.still) {
         if (!hasChips) shares.kind = PanelKind::extra;
         result.initialCaption += " Add a server and see which keys move.";
-        if (!view.needs.miniature && (view.needs.textPanels || !hasChips))
+        if (!view.needs.miniature)
             result.panels.push_back(detailsPanel(scene, hasChips ? Dock::right : Dock::bottom));
         result.panels.push_back(shares);
         if (view.needs.miniature) return result;

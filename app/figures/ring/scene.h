@@ -158,9 +158,7 @@ struct Scene {
     Ink ink(Symbol server) const;
     Ink ink(protocol::ServerIndex server) const { return ink(symbol(server)); }
 
-    bool hides(std::string_view notation) const {
-        return isPlain && std::ranges::count(view.hiddenNotation, notation) > 0;
-    }
+    bool hides(std::string_view notation) const { return isPlain && view.hides(notation); }
 
     double progress(MotionPhase phase) const { return isChange ? phase.progress(step.age) : 1; }
     bool isRebalancing() const { return progress(timing.replicate) < 1; }

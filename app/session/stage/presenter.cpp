@@ -83,9 +83,7 @@ void Presenter::noticeRun() {
 
 const figures::TopicFigures* Presenter::topic() const {
     if (!figures_ || !simulation_.run.hasTimeline()) return nullptr;
-    const std::string& id = simulation_.run.timeline().topic().info().id;
-    const bool isLive = liveFigures && liveFigures->topic == id && context() != setUp;
-    return isLive ? liveFigures.get() : figures_->find(id);
+    return figures_->find(simulation_.run.timeline().topic().info().id);
 }
 
 Presenter::Context Presenter::context() const {
@@ -161,7 +159,7 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     view.isSlide = viewport.isSlide;
     view.state.reserved = spaceOfPage();
     view.state.firstColumn = firstColumn;
-    if (view.state.reserved.empty() && !viewport.isSlide)
+    if (viewport.isSlide ? !isOnSlide_ : view.state.reserved.empty())
         view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
 
     const lesson::View page = editorView.value_or(simulation_.flow.view());

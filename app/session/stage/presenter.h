@@ -74,8 +74,6 @@ public:
     std::vector<std::string> highlights;
     // While a lesson is being edited, the diagram shows this view of a stop instead.
     std::optional<lesson::View> editorView;
-    // The fixed layout of a live run on a slide, or null.
-    std::shared_ptr<const figures::TopicFigures> liveFigures;
     bool collectsClaims = false;  // for the frame audit
     // False where the callout has no links, as on a projector.
     bool hasLinks = true;

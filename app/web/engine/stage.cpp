@@ -218,11 +218,9 @@ void Stage::redraw() {
     isStale_ = arePanelsStale_ = true;
 }
 
-void Stage::setSlideArea(drawing::Size size,
-                         const std::shared_ptr<const figures::TopicFigures>& live) {
+void Stage::setSlideArea(drawing::Size size) {
     presenter.hasLinks = listsPanels_ = false;
     if (std::exchange(slideArea_, size) != size) invalidate();
-    if (std::exchange(presenter.liveFigures, live) != live) invalidate();
 }
 
 session::Viewport Stage::viewport(drawing::Size pixels) const {

@@ -40,8 +40,7 @@ public:
     std::string hoveredItem() const { return hovered_; }
     void focus(const std::string& item);
     // Draws for a slide from now on: at this size in the figure's units, in the projector's colors.
-    // `live` is the fixed layout of a live run, or null.
-    void setSlideArea(drawing::Size size, const std::shared_ptr<const figures::TopicFigures>& live);
+    void setSlideArea(drawing::Size size);
     theme::Palette palette() const {
         return slideArea_ ? theme::Palette{theme::Kind::projector} : context_.palette;
     }

@@ -266,7 +266,7 @@ void PresentScreen::layOut() {
         slides::addDiagram(page, figures::spaceTime(stage_.timeline().moment(), options),
                            placement.diagram);
     }
-    stage_.setSlideArea(placement.diagramSize(), deck_.liveFigures());
+    stage_.setSlideArea(placement.diagramSize());
     if (page != page_) ++pageVersion_;
     page_ = std::move(page);
 }

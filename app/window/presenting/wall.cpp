@@ -121,7 +121,6 @@ PresentationWindow::~PresentationWindow() {
     delete toolbar_;
     forms_.reset();
     session_.presenter().hasLinks = true;
-    session_.presenter().liveFigures.reset();
     session_.setInputWindow(nullptr);
 }
 
@@ -188,7 +187,6 @@ void PresentationWindow::placeWidgets() {
     } else if (words_->hasDiagram()) {
         view_->setSlideArea(placement.diagramSize());
     }
-    view_->setLiveFigures(words_->liveFigures());
     if (session_.isSettingUp() || words_->hasDiagram())
         view_->setGeometry(session_.isSettingUp() ? words_->rect() : diagram);
     spaceTime_->setGeometry(diagram);
