@@ -381,20 +381,23 @@ void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing:
     const Mark* subject = subjectOf(figure, card);
     Mark box = markAt({cueCardId, "box"}, Role::decoration, Layer::front);
     box.add("box", Box{place, 10}, outlined(Ink::panel, card.ink, 1.5));
+    Rect tail;
     if (subject) {
         const Rect target = targetOf(*subject, time);
+        const auto [start, end] = tailOf(place, target);
+        tail = united(around(start, {2, 2}), around(end, {2, 2}));
         // Where a line would cross other nodes, as below a phone's diagram, the highlight is
         // enough.
         const bool isFar =
             hasCueBelow(figure.size) && place.y - target.bottom() > 2 * cardLinkHeight;
-        if (!isFar && !crossesNode(figure, *subject, tailOf(place, target)))
+        if (!isFar && !crossesNode(figure, *subject, {start, end}))
             addTail(box, place, target, card.ink);
         addHighlight(figure, std::string(subject->id.key()));
     }
     // While the run goes on, a message that passes nearby does without its label.
     std::erase_if(figure.marks, [&](const Mark& mark) {
         return card.keepsRunning && mark.layer == Layer::labels && mark.of.kind() == "packet" &&
-               overlap(boundsOf(mark), place);
+               (overlap(boundsOf(mark), place) || overlap(boundsOf(mark), tail));
     });
     figure.marks.push_back(std::move(box));
     Mark& text = figure.marks.emplace_back(layout.text);
