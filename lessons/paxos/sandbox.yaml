@@ -758,6 +758,10 @@ answers:
     say: "{server} crashes, but <chosen> stays chosen. A crash cannot undo the decision."
     why: Acceptors save what they accept to disk, and every later quorum includes one that accepted <chosen>.
   - after: server.crashed
+    if: "{server}.phase = idle"
+    say: "{server} crashes and stops proposing. Any other proposer can still start a ballot."
+    why: Paxos does not depend on one proposer. The acceptors keep everything that a later ballot needs.
+  - after: server.crashed
     if: flaws = none
     say: "{server} crashes. Each phase needs a quorum of acceptors, so Paxos stalls if too few are left."
     why: No phase waits for a particular server, and any proposer can start a new ballot.
