@@ -62,7 +62,7 @@ test.describe('with reduced motion', () => {
         await expect(page).toHaveURL(({ hash }) => hash !== link);
         await revisit('Raft');
         await expect(position(page)).toContainText('Step 7 ');
-        await expect(page.locator('.notice')).toContainText('where you left off');
+        await expect(chooser).toContainText('Your run');
         await revisit('Paxos');
         await expect(chooser).toHaveText(scenario ?? '');
 

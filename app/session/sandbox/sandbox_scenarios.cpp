@@ -168,7 +168,6 @@ std::string SandboxController::open(const TopicInterface& topic, std::size_t ind
 
 void SandboxController::resume(std::shared_ptr<Timeline> timeline, const RunFile& file) {
     if (timeline != run_.sharedTimeline()) run_.adopt(std::move(timeline), file);
-    run_.tell("This is where you left off. To start over, choose a scenario.");
 }
 
 void SandboxController::restoreScenario(const std::shared_ptr<Timeline>& timeline,
