@@ -25,14 +25,17 @@ events:
     cases:
       - {with: from, label: Link restored}
   - event: network.partitioned
+    say: The network is partitioned into {sides}.
     label: Partition
     title: ["The network is partitioned: {groups}.", "The network splits: {groups}.", The network is partitioned.]
+  - {event: network.lost, say: "The {message} from {from} to {to} is lost."}
   - event: network.dropped
+    say: The {message} from {from} to {to} is dropped.
     label: Message dropped
     title: "A message from {from} to {to} is dropped."
     why: The network does not tell the sender. Only a missing response can reveal the loss.
-  - {event: network.duplicated, label: Message duplicated, title: A message is duplicated.}
-  - {event: network.delayed, label: Message delayed, title: "A message is delayed by {delay}."}
+  - {event: network.duplicated, say: "The network duplicates the {message}.", label: Message duplicated, title: A message is duplicated.}
+  - {event: network.delayed, say: "The network delays the {message} by {delay}.", label: Message delayed, title: "A message is delayed by {delay}."}
   - event: dial.turned
     label: ["{dial}: {value}", "{dial}", Setting changed]
     title: ["The “{dial}” setting is now {value}.", "{dial}: {value}.", "The “{dial}” setting changes."]

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "builder/frame_text.h"
 #include "builder/positions.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 
 namespace lockstep::builder {
 

@@ -9,7 +9,6 @@
 #include "kernel/step_trace.h"
 #include "kernel/step_words.h"
 #include "session/playback/event_entries.h"
-#include "session/playback/milestone_text.h"
 
 namespace lockstep::builder {
 namespace {
@@ -38,18 +37,17 @@ ServerSet lateVoters(const Event& vote, Step decision, const Timeline& timeline)
 
 // The members of `quorum` that also decided an earlier event of this kind. The two events must
 // agree on the fields that they share, such as the ballot and the value.
-std::string quorumOverlap(ServerSet quorum, const session::EventFields& fields,
-                          const std::string& kind, const Timeline& timeline) {
+std::string quorumOverlap(ServerSet quorum, const Event& event, const std::string& kind,
+                          const Timeline& timeline) {
     const Step step = timeline.find(kind, 1);
     if (step == 0 || step > timeline.step()) return {};
     const StepTrace trace(timeline, step);
     std::vector<std::string> names;
     for (const Event& earlier : trace.at(step).events) {
         if (earlier.kind->id != kind) continue;
-        for (const auto& [name, value] : session::labeledFields(earlier, timeline.setup())) {
-            const auto own =
-                std::ranges::find(fields, name, &session::EventFields::value_type::first);
-            if (own != fields.end() && own->second != value) return {};
+        for (const auto& [name, value] : fieldsOf(earlier, timeline.setup())) {
+            const Field* own = event.find(name);
+            if (own && toText(*own, timeline.setup()) != value) return {};
         }
         const ServerSet late = lateVoters(trace.at(step).events.front(), step, timeline);
         for (const ServerId id : ServerSet(quorum.bits() & (earlier.deciders.bits() | late.bits())))
@@ -75,10 +73,10 @@ std::string headlineAt(const Timeline& run, Step step) {
     const Event* event = session::milestoneEvent(events);
     if (!event) return quiet;
     const lesson::Sandbox& content = lesson::builtInSandbox(run.topic().info().id);
-    session::EventFields fields = session::labeledFields(*event, events, run.setup());
+    session::EventFields fields = session::parallelFields(*event, events, run.setup());
     const auto* entry = session::findTitles(*event, content);
     if (entry && !entry->overlaps.name.empty()) {
-        std::string overlap = quorumOverlap(decidersOf(events), fields, entry->overlaps.name, run);
+        std::string overlap = quorumOverlap(decidersOf(events), *event, entry->overlaps.name, run);
         if (!overlap.empty()) fields.emplace_back("overlap", std::move(overlap));
     }
     return withEventLabel(

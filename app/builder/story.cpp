@@ -13,8 +13,7 @@
 #include "kernel/step_trace.h"
 #include "kernel/step_words.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/cue_words.h"
-#include "session/playback/milestone_text.h"
+#include "session/playback/event_entries.h"
 #include "session/run/run_queries.h"
 
 namespace lockstep::builder {

@@ -28,16 +28,13 @@ add_library(lockstep_session STATIC
     library/forfeit.cpp library/lesson_identity.cpp
     library/progress_archive.cpp
     library/shelf.cpp library/shelf_text.cpp
-    playback/animation_clock.cpp
-    playback/cue.cpp playback/cue_scheduler.cpp playback/cue_table.cpp playback/cue_words.cpp
+    playback/cue.cpp playback/cue_scheduler.cpp playback/cue_table.cpp
     playback/event_entries.cpp
     playback/failure_causes.cpp
-    playback/milestone_text.cpp
     playback/motion.cpp
     playback/playback.cpp playback/playback_cursor.cpp
-    playback/situation.cpp playback/situation_finder.cpp
-    playback/speed_setting.cpp
-    playback/timeline_layout.cpp playback/timeline_model.cpp
+    playback/situation.cpp
+    playback/timeline_model.cpp
     presentation/presentation.cpp
     presentation/presentation_actions.cpp
     presentation/presentation_controller.cpp

@@ -12,7 +12,6 @@
 #include "lesson/math_spans.h"
 #include "lesson/results.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/cue_words.h"
 #include "session/presentation/presentation_controller.h"
 #include "session/stage/cue_frame.h"
 #include "slides/sheet_options.h"

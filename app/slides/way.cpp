@@ -3,8 +3,8 @@
 
 #include <cmath>
 
-#include "session/playback/animation_clock.h"
 #include "session/playback/cue_table.h"
+#include "session/playback/motion.h"
 
 namespace lockstep::slides {
 namespace {

@@ -74,7 +74,7 @@ bool isQuoted(std::string_view part) {
 }
 
 bool matchesOne(const std::string& pattern, std::string_view name) {
-    // A fact is looked up by trying every name, and most differ at once.
+    // Most parts differ at once.
     if (!pattern.empty() && !name.empty() && pattern.front() != name.front() &&
         pattern.front() != '*' && !isQuoted(pattern) && !isQuoted(name)) {
         return false;
@@ -82,6 +82,17 @@ bool matchesOne(const std::string& pattern, std::string_view name) {
     if (hasStar(pattern)) return matchesPart(pattern, name);
     if (!isQuoted(pattern) && !isQuoted(name)) return pattern == name;
     return withoutQuotes(pattern) == withoutQuotes(name);
+}
+
+// A fact is looked up by trying every name, and most differ from the pattern in
+// their first or last letter. Wildcards and placeholders are not lowercase.
+bool differsAtAnEnd(std::string_view pattern, std::string_view name) {
+    const auto differ = [](char a, char b) {
+        return a != b && a >= 'a' && a <= 'z' && b >= 'a' && b <= 'z';
+    };
+    return !pattern.empty() && !name.empty() &&
+           (differ(pattern.back(), name.back()) ||
+            differ(pattern.front(), name.front()));
 }
 
 }  // namespace
@@ -95,6 +106,7 @@ Glob::Glob(std::string_view pattern)
 }
 
 bool Glob::matches(std::string_view name) const {
+    if (differsAtAnEnd(pattern_, name)) return false;
     if (exact_ && name == pattern_) return true;
     for (std::size_t i = 0; i < parts_.size(); ++i) {
         const std::size_t end = partLength(name);
@@ -111,6 +123,7 @@ bool Glob::mayStartWith(std::string_view head) const {
 }
 
 bool Glob::couldMean(std::string_view form) const {
+    if (differsAtAnEnd(pattern_, form)) return false;
     for (std::size_t i = 0; i < parts_.size(); ++i) {
         const std::string_view part = form.substr(0, form.find('.'));
         const bool last = part.size() == form.size();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // bench_cues [TOPIC…]: the time to compile the cues of 100,000 steps, and how it grows.
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <set>
 #include <string_view>
@@ -31,6 +32,18 @@ std::shared_ptr<Timeline> longRunOf(const Catalog& catalog, const Workload& work
     }
 }
 
+// The steps with their events, which any table of cues has to read.
+void replaySteps(const Timeline& run) {
+    const auto world = run.start().clone();
+    Events events;
+    for (Step step = 1; step <= longRun; ++step) {
+        const TimedAction next = run.recordedOn(run.branch(), step);
+        events.clear();
+        world->setNow(next.time);
+        world->play(next.action, &events);
+    }
+}
+
 std::vector<Row> measureCues(const Timeline& run, const Workload& workload) {
     const lesson::Sandbox& content = lesson::builtInSandbox(workload.topic);
     std::size_t cues = 0;
@@ -42,10 +55,15 @@ std::vector<Row> measureCues(const Timeline& run, const Workload& workload) {
     };
     const double tenth = millisecondsFor(longRun / 10);
     const double whole = millisecondsFor(longRun);
+    const double replay = 1000 / bestRate(3, [&] {
+                              replaySteps(run);
+                              return 1;
+                          });
     const std::string name = workload.topic + ", " + workload.name;
     const std::size_t actions = run.manualStepsOn(run.branch()).size();
     return {{name, whole, Wanted::below, allowedMilliseconds, "ms",
-             std::to_string(cues) + " cues, " + std::to_string(actions) + " actions"},
+             std::to_string(cues) + " cues, " + std::to_string(actions) + " actions, " +
+                 std::to_string(std::lround(replay)) + " ms for the replay alone"},
             {name + ", growth", whole / tenth, Wanted::below, allowedFactor, "times",
              "against 10,000 steps"}};
 }

@@ -10,7 +10,7 @@
 #include "figures/chart.h"
 #include "kernel/label.h"
 #include "session/diagram/message_labels.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 #include "session/run/fact_table.h"
 #include "session/sandbox/sandbox_actions.h"
 

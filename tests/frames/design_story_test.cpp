@@ -5,8 +5,8 @@
 #include "frames/viewer.h"
 #include "lesson/link_ids.h"
 #include "lesson/run.h"
-#include "session/playback/cue_words.h"
 #include "session/playback/failure_causes.h"
+#include "session/playback/situation.h"
 
 namespace lockstep::frames {
 namespace {

@@ -10,7 +10,7 @@
 #include "frames/sources.h"
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 #include "support/paths.h"
 
 namespace lockstep::frames {

@@ -12,9 +12,8 @@
 #include "kernel/step_words.h"
 #include "lesson/sandbox.h"
 #include "script/text.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/event_entries.h"
 #include "session/playback/failure_causes.h"
-#include "session/playback/milestone_text.h"
 #include "session/playback/situation.h"
 
 namespace lockstep::frames {

@@ -26,7 +26,7 @@
 #include "lesson/sandbox.h"
 #include "script/text.h"
 #include "session/diagram/reflow.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 #include "session/study/skill_book.h"
 #include "slides/way.h"
 

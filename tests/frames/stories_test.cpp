@@ -14,8 +14,7 @@
 #include "lesson/link_ids.h"
 #include "lesson/run.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/cue_words.h"
-#include "session/playback/milestone_text.h"
+#include "session/playback/event_entries.h"
 #include "slides/way.h"
 #include "support/paths.h"
 
@@ -292,8 +291,7 @@ TEST(Headlines, WritePercentagesWithoutTrailingZeros) {
     EXPECT_THAT(fieldsOf(hashed, run->setup()),
                 Contains(std::pair<std::string, std::string>("percent", "50.00")));
     EXPECT_EQ(toText(hashed, run->setup()), "k2 is 50% of the way around the ring.");
-    EXPECT_EQ(session::milestoneHeadline(hashed, session::labeledFields(hashed, run->setup()),
-                                         run->setup(), lesson::builtInSandbox("ring")),
+    EXPECT_EQ(session::milestoneHeadline(hashed, {}, run->setup(), lesson::builtInSandbox("ring")),
               "k2 is 50% of the way around the ring.");
 }
 

@@ -14,7 +14,7 @@
 #include "script/json_lines.h"
 #include "session/flaw_cases.h"
 #include "session/lesson/hidden_flaws.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 #include "session/run/run_queries.h"
 #include "session/sandbox/sandbox_rules.h"
 
@@ -47,8 +47,7 @@ protected:
         EXPECT_STREQ(run.topic().info().flaws.at(*cue.event->sentence.flaw).name, one.flaw);
         // The sandbox file may give the cue a reason of its own.
         EXPECT_THAT(cue.reason, Not(IsEmpty()));
-        EXPECT_THAT(session::describeForLearner(*cue.event, run.setup(), Citations::omit).why,
-                    HasSubstr("would"));
+        EXPECT_THAT(told(*cue.event, run.setup(), Citations::omit).why, HasSubstr("would"));
         const lesson::Sandbox& content = lesson::builtInSandbox(one.topic);
         const auto lines = session::activeLines(content, run);
         ASSERT_THAT(lines, Not(IsEmpty()));

@@ -10,8 +10,8 @@
 #include "lesson/files.h"
 #include "lesson/reader.h"
 #include "lesson/run.h"
-#include "session/playback/cue_words.h"
-#include "session/playback/milestone_text.h"
+#include "session/playback/cue.h"
+#include "session/playback/event_entries.h"
 #include "session/task/goal_checklist.h"
 #include "session/task/goal_controls.h"
 
@@ -58,8 +58,11 @@ protected:
             if (events.empty()) proofread(quietStep(run.actionAt(step), before));
             for (const Event& event : events) {
                 if (!templates_.insert(event.sentence.text).second) continue;
+                // Without the topic's entries, each event has its own words.
+                const lesson::Sandbox content{
+                    {}, {}, lesson::builtInSandbox(run.topic().info().id).settings, {}};
                 const Telling telling =
-                    describeForLearner(event, run.setup(), Citations::omit, &before);
+                    describeForLearner(event, {}, run.setup(), content, &before);
                 proofread(telling.what + ' ' + telling.why);
             }
         };

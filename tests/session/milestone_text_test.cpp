@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "session/playback/milestone_text.h"
+#include "session/playback/event_entries.h"
 
 #include <gmock/gmock.h>
 
@@ -22,8 +22,7 @@ protected:
         const lockstep::Setup& setup = timeline.setup();
         const lesson::Sandbox& content = lesson::builtInSandbox(timeline.topic().info().id);
         return {session::milestoneLabel(event, setup, content),
-                session::milestoneHeadline(event, session::labeledFields(event, setup), setup,
-                                           content)};
+                session::milestoneHeadline(event, {}, setup, content)};
     }
     Text current() const { return textOf(*mainEvent(run.timeline().events()), run.timeline()); }
     // Reports each sentence of the narration once.

@@ -101,12 +101,15 @@ TEST_F(PlaybackTest, SteppingPauses) {
 }
 
 TEST(Speed, HasWords) {
-    EXPECT_EQ(session::speedText(0.02), "1/50");
-    EXPECT_EQ(session::speedText(0.001), "1/1000");
-    EXPECT_EQ(session::speedText(10), "10");
-    EXPECT_EQ(session::speedMeaning(0.02), "1 s of playback = 20 ms");
-    EXPECT_EQ(session::speedMeaning(0.001), "1 s of playback = 1 ms");
-    EXPECT_EQ(session::speedMeaning(10), "1 s of playback = 10 s");
+    session::SpeedSetting speed;
+    speed.togglePace();
+    const auto wordsFor = [&](double value) {
+        speed.set(value);
+        return speed.label() + ": " + speed.hint().substr(0, speed.hint().find('.'));
+    };
+    EXPECT_EQ(wordsFor(0.02), "1/50: 1 s of playback = 20 ms");
+    EXPECT_EQ(wordsFor(0.001), "1/1000: 1 s of playback = 1 ms");
+    EXPECT_EQ(wordsFor(10), "10: 1 s of playback = 10 s");
 }
 
 TEST(Speed, GoesThroughTheUsualOnes) {

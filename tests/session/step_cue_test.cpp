@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "kernel/step_words.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 #include "session/run/run_queries.h"
 #include "session/running.h"
 
@@ -78,7 +78,7 @@ TEST_F(StepCue, CitationsAreLeftOut) {
     ASSERT_EQ(run.act("timeout S1"), "");
     const Event& event = *mainEvent(run.timeline().events());
     const auto why = [&](Citations citations) {
-        return session::describeForLearner(event, run.timeline().setup(), citations).why;
+        return told(event, run.timeline().setup(), citations).why;
     };
     const std::string plain = why(Citations::omit);
     EXPECT_EQ(why(Citations::keep), plain.substr(0, plain.size() - 1) + " (§5.2).");

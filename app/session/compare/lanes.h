@@ -7,7 +7,7 @@
 #include "experiment/findings.h"
 #include "experiment/measured_run.h"
 #include "figures/catalog.h"
-#include "session/playback/animation_clock.h"
+#include "session/playback/motion.h"
 
 namespace lockstep::session {
 

@@ -9,10 +9,12 @@
 
 #include "drawing/ink.h"
 #include "kernel/timeline.h"
+#include "lesson/sandbox.h"
 
 namespace lockstep::session {
 
 struct Situation;
+using SituationPointer = std::shared_ptr<const Situation>;
 
 inline constexpr std::size_t maxCueWords = 24;
 
@@ -38,7 +40,7 @@ struct Cue {
     bool isBeforeSending = false;  // the picture rests before the step's messages leave
     bool isFirstOfTwo = false;     // another decision of the same step follows
     bool answersAction = false;    // an action whose sentence already tells its effect
-    std::shared_ptr<const Situation> situation = {};
+    SituationPointer situation = {};
 
     // For a note. `hidden` lists all the notation that is hidden by now.
     NoteOptions options = {};
@@ -59,5 +61,18 @@ using PlacedNotes = std::vector<PlacedNote>;
 
 PlacedNotes notesOf(const Timeline& timeline);
 Cue cueOfNote(const PlacedNotes& notes, std::size_t index);
+
+// The caller sets the position of these cues.
+// `related` has the events that its sentence may also name. `before` names a message that is gone.
+Cue cueOfEvent(const Event& event, const Events& related, const AnyWorld& world,
+               const lesson::Sandbox& content, const AnyWorld* before = nullptr);
+// Without `sentences`, it has the situation's own.
+Cue cueOfSituation(const SituationPointer& situation, const AnyWorld& world,
+                   const std::vector<lesson::Reference>* sentences = nullptr);
+Cue cueOfViolation(const Break& violation, const Timeline& timeline, const Events& events);
+// What a step did, even if it violates an invariant. The default content is the topic's own file.
+Cue cueOfMoment(const Moment& moment, const lesson::Sandbox* content = nullptr);
+// The step that the timeline is at, with its position. A violation goes before its events.
+Cue cueOfStep(const Timeline& timeline, const lesson::Sandbox& content);
 
 }  // namespace lockstep::session

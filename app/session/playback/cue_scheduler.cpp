@@ -6,8 +6,8 @@
 
 #include "base/decimal.h"
 #include "kernel/network_events.h"
+#include "kernel/step_trace.h"
 #include "kernel/step_words.h"
-#include "session/playback/cue_words.h"
 
 namespace lockstep::session {
 namespace {
@@ -34,19 +34,16 @@ std::vector<std::size_t> notesOnPath(const Timeline& timeline, const PlacedNotes
     return found;
 }
 
-script::FactList watchedFacts(const lesson::Sandbox::Answer& spec, const AnyWorld& world) {
-    if (spec.watched.name.empty()) return {};
-    return script::readFacts(FactsOfWorld{world}, Glob(spec.watched.name));
-}
-
 // {name} is the part of the fact's name that its pattern leaves open. Empty if nothing has changed.
 EventFields largestChange(const lesson::Sandbox::Answer& spec, const script::FactList& before,
-                          const AnyWorld& world) {
+                          const WorldFacts& facts) {
+    if (before.empty()) return {};
+    const Setup& setup = facts.world.setup();
     EventFields fields;
     double largest = 0;
     const std::string& pattern = spec.watched.name;
     const std::size_t star = std::min(pattern.find('*'), pattern.size());
-    for (const auto& [fact, value] : watchedFacts(spec, world)) {
+    for (const auto& [fact, value] : script::readFacts(facts, Glob(pattern))) {
         const auto old = std::ranges::find(before, fact, &script::FactList::value_type::first);
         if (old == before.end()) continue;
         const auto from = parseDouble(old->second);
@@ -55,9 +52,9 @@ EventFields largestChange(const lesson::Sandbox::Answer& spec, const script::Fac
         largest = std::abs(*to - *from);
         const std::string name = fact.substr(star, fact.size() + 1 - pattern.size());
         fields = {{"item", name},
-                  {"name", world.setup().label(name)},
-                  {"before", factInSentence(old->second, false, world.setup())},
-                  {"after", factInSentence(value, false, world.setup())},
+                  {"name", setup.label(name)},
+                  {"before", factInSentence(old->second, false, setup)},
+                  {"after", factInSentence(value, false, setup)},
                   {"changed", *to < *from ? "fell" : "rose"}};
     }
     return fields;
@@ -73,17 +70,10 @@ CueScheduler::CueScheduler(const Timeline& timeline, const lesson::Sandbox& cont
       notesAhead_(notesOnPath(timeline, notes)),
       finder_(timeline.topic().info(), content),
       step_(origin),
-      world_(timeline.start().clone()) {
-    if (origin > 0) {
-        timeline.visitSteps(origin, origin,
-                            [this](Step, const AnyWorld&, const AnyWorld& after, const Events&) {
-                                world_->assign(after);
-                            });
-    }
-    std::uint32_t violated = 0;
+      world_(StepTrace(timeline, origin).world().clone()) {
     for (const Break& found : timeline.breaks()) {
         const std::uint32_t bit = 1U << found.invariant;
-        if ((std::exchange(violated, violated | bit) & bit) == 0)
+        if ((std::exchange(violated_, violated_ | bit) & bit) == 0)
             violations_.emplace(found.step, found);
     }
     addNotes();
@@ -109,9 +99,8 @@ void CueScheduler::addNotes() {
 }
 
 bool CueScheduler::readStep() {
-    const std::optional<Due> due = world_->next();
     std::optional<TimedAction> byClock;
-    if (due) byClock = {due->action, due->time};
+    if (const std::optional<Due> due = world_->next()) byClock = {due->action, due->time};
     const std::optional<TimedAction> next =
         step_ < timeline_.stepCount() ? timeline_.recordedOn(timeline_.branch(), step_ + 1)
                                       : byClock;
@@ -132,9 +121,8 @@ bool CueScheduler::readStep() {
             told.times = std::min(told.times, maxTellings - 1);
         finder_.allowAnotherTelling();
     }
-    const SituationPointer situation = finder_.read(step_, *world_, events_, next == byClock);
-    if (situations_.empty() || situations_.rbegin()->second != situation)
-        situations_.emplace(step_, situation);
+    const SituationPointer& situation =
+        situations_.emplace_back(finder_.read(step_, *world_, events_, next == byClock));
     const bool begins = situation && situation->step == step_ && !situation->isRepeated;
     if (!isAuthored_)
         schedule(begins ? situation : nullptr,
@@ -151,7 +139,10 @@ void CueScheduler::schedule(const SituationPointer& begun, bool isAction) {
         const Time earlier = cues_.back().time;
         cues_.back().time = std::min(earlier + (world_->now() - earlier) * 2 / 3, wave_.restsAt);
     }
-    if (addViolation()) return;
+    if (const auto found = violations_.find(step_); found != violations_.end()) {
+        awaited_.reset();
+        return add(cueOfViolation(found->second, timeline_, events_));
+    }
     const bool isTold = isAction   ? addAction(begun)
                         : awaited_ ? addAnswer(false)
                                    : addEvents(begun);
@@ -168,21 +159,13 @@ void CueScheduler::schedule(const SituationPointer& begun, bool isAction) {
     }
 }
 
-Cue& CueScheduler::add(Cue cue) {
+void CueScheduler::add(Cue&& cue) {
     cue.branch = timeline_.branch();
     cue.step = step_;
     cue.time = world_->now();
     if (cue.eventStep == 0) cue.eventStep = step_;
     wave_ = {};
-    return cues_.emplace_back(std::move(cue));
-}
-
-bool CueScheduler::addViolation() {
-    const auto found = violations_.find(step_);
-    if (found == violations_.end()) return false;
-    awaited_.reset();
-    add(cueOfViolation(found->second, timeline_, events_));
-    return true;
+    cues_.push_back(std::move(cue));
 }
 
 bool CueScheduler::addAction(const SituationPointer& begun) {
@@ -195,8 +178,10 @@ bool CueScheduler::addAction(const SituationPointer& begun) {
         for (const Event& event : events_) {
             if (awaited_ || !listsName(spec.events, event.kind->id)) continue;
             const Situation answer{&spec, &timeline_.topic().info(), event, step_};
-            if (answer.meets(spec.begins, *world_))
-                awaited_ = {&spec, answer, world_->now() + spec.wait, watchedFacts(spec, *world_)};
+            if (!answer.meets(spec.begins, *world_)) continue;
+            awaited_ = {&spec, answer, world_->now() + spec.wait, {}};
+            if (!spec.watched.name.empty())
+                awaited_->before = script::readFacts(facts(), Glob(spec.watched.name));
         }
     }
     if (addAnswer(false)) return true;
@@ -210,12 +195,10 @@ bool CueScheduler::addAction(const SituationPointer& begun) {
     addEvent(*main, Cue::Source::action);
     // One of the topic's own actions is told by what it does.
     Cue& cue = cues_.back();
-    cue.answersAction = !awaited_ && !begun && !isSharedEvent(*main->kind);
-    if (!awaited_ && !begun && !cue.answersAction && step_ == timeline_.stepCount() &&
-        !world_->next()) {
-        cue.sentence += " Nothing else happens until you act.";
-        cue.answersAction = true;
-    }
+    const bool isShared = isSharedEvent(*main->kind);
+    const bool isLast = isShared && step_ == timeline_.stepCount() && !world_->next();
+    cue.answersAction = !awaited_ && !begun && (!isShared || isLast);
+    if (cue.answersAction && isLast) cue.sentence += " Nothing else happens until you act.";
     return true;
 }
 
@@ -224,7 +207,7 @@ bool CueScheduler::addAnswer(bool isIdle) {
     const lesson::Sandbox::Answer& spec = *awaited_->spec;
     const bool isMet = !spec.until.name.empty() && awaited_->situation.meets(spec.until, *world_);
     if (!isMet && !isIdle && world_->now() < awaited_->deadline) return false;
-    awaited_->situation.measured = largestChange(spec, awaited_->before, *world_);
+    awaited_->situation.measured = largestChange(spec, awaited_->before, facts());
     const auto answer = std::make_shared<const Situation>(std::move(awaited_->situation));
     awaited_.reset();
     const bool isLate = !spec.until.name.empty() && !isMet;
@@ -255,12 +238,18 @@ bool CueScheduler::joinsLastCue(const Event& event, Cue::Source source) const {
     return cues_.back().step + 1 == step_ && timeline_.timeAt(step_ - 1) == world_->now();
 }
 
+bool CueScheduler::isTrue(const Event& event) const {
+    const std::string& pattern = wordingOf(event, content_).condition.name;
+    const auto condition =
+        pattern.empty() ? nullptr : fillCondition(pattern, event, world_->setup());
+    return !condition || condition->holds(facts());
+}
+
 bool CueScheduler::isWorthTelling(const Event& event) {
     using enum lesson::Sandbox::EventEntry::Telling;
-    auto entry = told_.find(event.kind);
-    if (entry == told_.end())
-        entry = told_.emplace(event.kind, Told{tellingOf(*event.kind, content_)}).first;
-    const Told& told = entry->second;
+    const auto [entry, isNew] = told_.try_emplace(event.kind);
+    Told& told = entry->second;
+    if (isNew) told.telling = tellingOf(*event.kind, content_);
     // It is no surprise that a crashed or unreachable server receives nothing.
     const bool isChance = event.kind == &network::lost && world_->up(event.server("to")) &&
                           world_->reaches(event.server("from"), event.server("to"));
@@ -268,8 +257,7 @@ bool CueScheduler::isWorthTelling(const Event& event) {
         (told.telling == never || !isDecisionEvent(event)))
         return false;
     const bool isNews = told.times < maxTellings && told.wave != senderOf(event);
-    return (isNews || joinsLastCue(event, Cue::Source::event)) &&
-           isTrueIn(*world_, event, content_);
+    return (isNews || joinsLastCue(event, Cue::Source::event)) && isTrue(event);
 }
 
 bool CueScheduler::addEvents(const SituationPointer& begun) {
@@ -309,8 +297,7 @@ void CueScheduler::addEvent(const Event& event, Cue::Source source) {
     if (joinsLastCue(event, source)) {
         wave = std::move(wave_);
         cues_.pop_back();
-        std::erase_if(wave.events,
-                      [this](const Event& one) { return !isTrueIn(*world_, one, content_); });
+        std::erase_if(wave.events, [this](const Event& one) { return !isTrue(one); });
     } else if (const auto told = told_.find(event.kind); told != told_.end()) {
         ++told->second.times;
         told->second.wave = wave.origin;
@@ -318,10 +305,8 @@ void CueScheduler::addEvent(const Event& event, Cue::Source source) {
     Events related = wave.events;
     related.insert(related.end(), events_.begin(), events_.end());
     wave.events.push_back(event);
-    Cue cue = cueOfEvent(event, related, *world_, content_);
-    cue.source = source;
-
-    add(std::move(cue));
+    add(cueOfEvent(event, related, *world_, content_));
+    cues_.back().source = source;
     restInFlight(event, std::move(wave));
 }
 
@@ -341,11 +326,10 @@ void CueScheduler::restInFlight(const Event& event, Wave wave) {
 
 // The last cue comes to rest when its messages are halfway, if its sentence is still true then.
 void CueScheduler::letMessagesFly() {
-    const auto isTrue = [this](const Event& one) { return isTrueIn(*world_, one, content_); };
     Cue& cue = cues_.back();
     cue.time = std::min(world_->now(), wave_.restsAt);
     if (world_->now() < wave_.restsAt && step_ - wave_.began < cueSettlingSteps &&
-        std::ranges::all_of(wave_.events, isTrue) &&
+        std::ranges::all_of(wave_.events, std::bind_front(&CueScheduler::isTrue, this)) &&
         (!cue.situation || (!cue.situation->showsFacts() && cue.situation->holds(*world_))))
         cue.step = step_;
 }

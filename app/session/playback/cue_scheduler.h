@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "session/playback/cue.h"
-#include "session/playback/situation_finder.h"
+#include "session/playback/situation.h"
 
 namespace lockstep::session {
 
@@ -26,8 +26,12 @@ public:
     bool readStep();
     Step step() const { return step_; }
     const std::vector<Cue>& cues() const { return cues_; }
-    // By the step from which each is in force. Null where there is none.
-    const std::map<Step, SituationPointer>& situations() const { return situations_; }
+    // Null if there is none, or if the step has not been read.
+    SituationPointer situationAt(Step step) const {
+        return step_ - step < situations_.size() ? situations_.rbegin()[step_ - step] : nullptr;
+    }
+    // The invariants that the branch violated when it was first read, as bits.
+    std::uint32_t violated() const { return violated_; }
     // A note or an answer is certain to come, and nothing else is told until then.
     bool isWaiting() const { return awaited_ || (isAuthored_ && nextNote_ < notesAhead_.size()); }
 
@@ -46,10 +50,11 @@ private:
         Time restsAt{};
     };
 
+    WorldFacts facts() const { return {*world_, timeline_.topic().info(), step_}; }
+    bool isTrue(const Event& event) const;
     void addNotes();
     void schedule(const SituationPointer& begun, bool isAction);
-    Cue& add(Cue cue);
-    bool addViolation();
+    void add(Cue&& cue);
     bool addAnswer(bool isIdle);
     bool addAction(const SituationPointer& begun);
     bool addEvents(const SituationPointer& begun);
@@ -67,6 +72,7 @@ private:
     std::size_t nextNote_ = 0;
     bool isAuthored_ = true;
     std::map<Step, Break> violations_;  // the first of each invariant
+    std::uint32_t violated_ = 0;
     SituationFinder finder_;
 
     Step step_;
@@ -75,11 +81,11 @@ private:
     std::vector<MessageId> sentSoFar_;  // before each step since the origin
 
     std::vector<Cue> cues_;
-    std::map<Step, SituationPointer> situations_;
+    std::vector<SituationPointer> situations_;  // after each step since the origin
     std::optional<AwaitedAnswer> awaited_;
     Wave wave_;
     struct Told {
-        lesson::Sandbox::EventEntry::Telling telling;
+        lesson::Sandbox::EventEntry::Telling telling = {};
         int times = 0;
         std::optional<Step> wave = {};
     };

@@ -7,7 +7,6 @@
 
 #include "kernel/short_text.h"
 #include "kernel/step_words.h"
-#include "session/playback/cue_words.h"
 
 namespace lockstep::session {
 
@@ -33,14 +32,11 @@ void CueTable::startNear(Step step) {
     const std::tuple version(timeline_.branch(), timeline_.revision(),
                              timeline_.manualStepsOn(timeline_.branch()).size());
     // A violation is found only when its step is recorded.
-    const bool isCurrent = version == version_ && (timeline_.brokenSoFar() & ~violated_) == 0;
-    if (scheduler_ && isCurrent && (origin_ == 0 || step > origin_) &&
-        recorded <= scheduler_->step() + lookBack)
+    if (scheduler_ && version == version_ &&
+        (timeline_.brokenSoFar() & ~scheduler_->violated()) == 0 &&
+        (origin_ == 0 || step > origin_) && recorded <= scheduler_->step() + lookBack)
         return;
     version_ = version;
-    violated_ = 0;
-    for (const Break& found : timeline_.breaks())
-        violated_ |= 1U << found.invariant;
     origin_ = recorded > lookBack ? recorded - lookBack : 0;
     scheduler_.emplace(timeline_, content_, notes_, origin_);
 }
@@ -97,12 +93,8 @@ Cue CueTable::here(Time time, bool isStepping) {
 }
 
 SituationPointer CueTable::situationAt(Step step) {
-    startNear(step);
-    while (scheduler_->step() < step && scheduler_->readStep()) {
-    }
-    const auto later = scheduler_->situations().upper_bound(step);
-    if (later == scheduler_->situations().begin() || step > scheduler_->step()) return nullptr;
-    return std::prev(later)->second;
+    between(step, step);
+    return scheduler_->situationAt(step);
 }
 
 SituationPointer CueTable::situationBeginningAt(Step step) {

@@ -49,7 +49,6 @@ private:
     std::optional<CueScheduler> scheduler_;
     Step origin_ = 0;
     std::tuple<int, std::size_t, std::size_t> version_;  // branch, revision, steps by hand
-    std::uint32_t violated_ = 0;
 };
 
 // The cues strictly between two steps. Where they are not told, a short recording pauses briefly on

@@ -1,28 +1,63 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Looks up what a topic's sandbox file says about an event, and compiles the file's conditions.
+// Looks up an event's entry in a sandbox file, and fills its templates and conditions.
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <span>
 #include <string_view>
 #include <vector>
 
 #include "kernel/topic.h"
+#include "kernel/user_invariant.h"
 #include "lesson/sandbox.h"
 #include "script/expression.h"
 
 namespace lockstep::session {
 
-using Condition = std::shared_ptr<const script::Expression>;
+// A longer text gives way to the event's next template, if it has one. No word is ever cut.
+inline constexpr std::size_t maxMilestoneLabel = 22;
+inline constexpr std::size_t maxMilestoneHeadline = 52;
 
-// The facts that every condition can read: the time, and the world's own.
-struct FactsOfWorld {
-    const AnyWorld& world;
+using EventFields = std::vector<std::pair<std::string, std::string>>;
 
-    void operator()(const Glob& glob, const FactSink& sink) const {
-        if (glob.matches("time")) sink("time", Value(world.now()));
-        world.visitFacts(glob, sink);
-    }
+// What the placeholders of a template stand for.
+struct TemplateFields {
+    // Sentences show the user's labels, but items and conditions need the names.
+    enum class Form : std::uint8_t { label, name, quotedName };
+
+    const Event& event;
+    const Setup& setup;
+    EventFields extra = {};  // these come before the event's own
+    Form form = Form::label;
+    std::span<const Event> related = {};  // those about the same subject add their fields
+    // The text for "<FACT>". Nothing if the fact is missing.
+    std::function<std::optional<std::string>(std::string_view)> factText = {};
+
+    // "calls" gives the field's value, and "calls|was|were" the word that agrees with it.
+    std::optional<std::string> find(std::string_view name) const;
+    // Empty if a field or a fact is missing.
+    std::string fill(std::string_view pattern) const;
+    // Events of one kind can have different fields. Of the templates whose fields are all there,
+    // this fills the first that fits, or else the last. The result is empty if there is none.
+    std::string fillFirst(const std::vector<lesson::Reference>& templates,
+                          std::size_t maxLength = std::string::npos) const;
 };
+
+// If there are several events of this kind, `all` lists their subjects and `several` counts them.
+EventFields parallelFields(const Event& event, const Events& events, const Setup& setup);
+
+// The entry's sentence and reason, or else the event's own. With the world before the step, it
+// names a message's type.
+Telling describeForLearner(const Event& event, const Events& related, const Setup& setup,
+                           const lesson::Sandbox& content, const AnyWorld* before = nullptr);
+// For the timeline: "S3 elected". Empty if the event has no template.
+std::string milestoneLabel(const Event& event, const Setup& setup, const lesson::Sandbox& content);
+// "S3 wins 3 of 5 votes and leads term 1." Without a template, it is the event's first sentence.
+std::string milestoneHeadline(const Event& event, EventFields extra, const Setup& setup,
+                              const lesson::Sandbox& content);
+
+using Condition = std::shared_ptr<const script::Expression>;
 
 // Fills the event's fields into a condition such as "{server}.term = {term}". Null if the event
 // lacks one of them. Each distinct result is compiled once.
@@ -40,9 +75,10 @@ lesson::Sandbox::EventEntry::Telling tellingOf(const EventKind& kind,
 inline bool isRoutine(const EventKind& kind, const lesson::Sandbox& content) {
     return tellingOf(kind, content) == lesson::Sandbox::EventEntry::Telling::never;
 }
-bool isTrueIn(const AnyWorld& world, const Event& event, const lesson::Sandbox& content);
 bool listsName(const std::vector<lesson::Reference>& list, std::string_view name);
 
+// The step's milestone, or else its main event. Null if it has no events.
+const Event* milestoneEvent(const Events& events);
 // A milestone, a refusal, or an event that a quorum or a flaw decided.
 bool isDecisionEvent(const Event& event);
 // A crash, a partition, a change of a setting, or anything else that all topics have.

@@ -17,18 +17,13 @@ constexpr Step maxFailureLookback = 30'000;
 
 const EventKind* failureKindOf(const TopicInfo& topic) {
     const std::string& id = lesson::builtInSandbox(topic.id).failureEvent.name;
-    for (const EventKind* kind : topic.eventKinds)
-        if (id == kind->id) return kind;
-    return nullptr;
+    const auto found = std::ranges::find(topic.eventKinds, id, &EventKind::id);
+    return found == topic.eventKinds.end() ? nullptr : *found;
 }
 
 bool isRecentStep(Step step, const Timeline& timeline) {
     return timeline.time() - timeline.timeAt(step) <= recentFailureAge &&
            timeline.step() - step < maxFailureLookback / 2;
-}
-
-bool isTrouble(const Situation& situation) {
-    return situation.spec->tone == lesson::Sandbox::Situation::Tone::trouble;
 }
 
 // Empty unless the event is about something with a number, such as request 17.
@@ -76,17 +71,6 @@ std::vector<Step> pathOfFailure(const StepTrace& trace, const Failure& failure) 
     return steps;
 }
 
-// Two requests fail alike if they fail at the same place.
-bool failsAlike(const Event& one, const Event& other) {
-    const auto placeOf = [](const Event& event) {
-        std::vector<Field> fields;
-        for (const Field& field : event.fields)
-            if (field.kind != Field::Kind::number) fields.push_back(field);
-        return fields;
-    };
-    return placeOf(one) == placeOf(other);
-}
-
 struct FailureCounts {
     int all = 0;
     int similar = 0;
@@ -98,11 +82,9 @@ std::optional<FailureCounts> countFailures(const Timeline& timeline, const Failu
                                            Step action, std::span<const Step> kept) {
     constexpr Duration window = std::chrono::seconds(3);
     const Time failed = timeline.timeAt(failure.step);
-    std::unique_ptr<AnyWorld> world;
-    timeline.visitSteps(action, action,
-                        [&](Step, const AnyWorld& before, const AnyWorld&, const Events&) {
-                            world = before.clone();
-                        });
+    const auto world = StepTrace(timeline, action - 1).world().clone();
+    // Two requests fail alike if they fail at the same place.
+    const auto isSame = [](Field a, Field b) { return a.kind == Field::Kind::number || a == b; };
     FailureCounts counts;
     Events events;
     for (Step count = 0; count < 4 * maxFailureLookback; ++count) {
@@ -121,7 +103,7 @@ std::optional<FailureCounts> countFailures(const Timeline& timeline, const Failu
         for (const Event& event : events) {
             if (event.kind != failure.event->kind) continue;
             ++counts.all;
-            if (failsAlike(event, *failure.event)) ++counts.similar;
+            if (std::ranges::equal(event.fields, failure.event->fields, isSame)) ++counts.similar;
         }
     }
     return std::nullopt;
@@ -157,33 +139,16 @@ std::vector<Step> findTriggers(const StepTrace& trace, const Timeline& timeline,
     return triggers;
 }
 
-// The first few kinds of trouble that begin between two steps.
-std::vector<SituationPointer> troubleBetween(CueTable& cues, Step first, Step last) {
-    constexpr std::size_t maxSituations = 4;
-    std::vector<SituationPointer> found;
-    std::set<const lesson::Sandbox::Situation*> kinds;
-    for (Step step = first + 1; step < last && found.size() < maxSituations; ++step) {
-        SituationPointer one = cues.situationBeginningAt(step);
-        if (one && isTrouble(*one) && kinds.insert(one->spec).second)
-            found.push_back(std::move(one));
-    }
-    return found;
-}
-
 }  // namespace
 
-bool hasRecentFailure(const Timeline& timeline) {
+bool isAboutFailures(const Cue& cue, const Timeline& timeline) {
     const EventKind* kind = failureKindOf(timeline.topic().info());
-    if (!kind) return false;
+    const bool isTrouble =
+        cue.situation ? cue.ink == drawing::Ink::no : cue.event && cue.event->kind == kind;
+    if (!kind || !isTrouble || cue.source == Cue::Source::violation) return false;
     const std::vector<Step> steps = timeline.stepsWith(*kind);
     const auto later = std::upper_bound(steps.begin(), steps.end(), timeline.step());
     return later != steps.begin() && isRecentStep(later[-1], timeline);
-}
-
-bool isAboutFailures(const Cue& cue, const Timeline& timeline) {
-    const bool isFailure = cue.event && cue.event->kind == failureKindOf(timeline.topic().info());
-    return cue.source != Cue::Source::violation &&
-           (cue.situation ? isTrouble(*cue.situation) : isFailure) && hasRecentFailure(timeline);
 }
 
 FailureCauses causesOfFailure(const Timeline& timeline, const drawing::ItemId& followed,
@@ -204,15 +169,18 @@ FailureCauses causesOfFailure(const Timeline& timeline, const drawing::ItemId& f
         const Events& events = trace.at(step).events;
         if (std::any_of(events.begin(), events.end(), isMilestone)) steps.insert(step);
     }
-    FailureCauses causes{tokenOfEvent(*failure.event), {}};
     const std::vector<Step> triggers = findTriggers(trace, timeline, failure);
     steps.insert(triggers.begin(), triggers.end());
-    if (!triggers.empty()) {
-        for (const SituationPointer& one : troubleBetween(cues, triggers.front(), path.front()))
-            steps.insert(one->step);
+    // The first few kinds of trouble that follow those actions.
+    constexpr std::size_t maxKinds = 4;
+    std::set<const lesson::Sandbox::Situation*> kinds;
+    for (Step step = triggers.empty() ? path.front() : triggers.front() + 1;
+         step < path.front() && kinds.size() < maxKinds; ++step) {
+        const SituationPointer one = cues.situationBeginningAt(step);
+        if (one && one->ink() == drawing::Ink::no && kinds.insert(one->spec).second)
+            steps.insert(step);
     }
-    causes.chain.steps.assign(steps.begin(), steps.end());
-    return causes;
+    return {tokenOfEvent(*failure.event), {{steps.begin(), steps.end()}, {}, {}}};
 }
 
 }  // namespace lockstep::session

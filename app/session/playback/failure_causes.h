@@ -2,8 +2,6 @@
 // Answers "Why?" for a failed request, in a topic whose sandbox file names its `failure` event.
 #pragma once
 
-#include <vector>
-
 #include "drawing/item_id.h"
 #include "kernel/causes.h"
 #include "session/playback/cue_table.h"
@@ -15,9 +13,8 @@ struct FailureCauses {
     CausalChain chain;
 };
 
-// Whether a request has failed in the last few simulated seconds. This replays nothing.
-bool hasRecentFailure(const Timeline& timeline);
-// The same, if the cue also tells of trouble or of a failure.
+// Whether the cue tells of trouble or of a failure, and a request has failed in the last few
+// simulated seconds. This replays nothing.
 bool isAboutFailures(const Cue& cue, const Timeline& timeline);
 
 // Explains the followed request if it has failed recently, or else the latest one that has. The

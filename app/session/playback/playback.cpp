@@ -8,7 +8,6 @@
 
 #include "kernel/step_trace.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/cue_words.h"
 
 namespace lockstep::session {
 namespace {
@@ -20,7 +19,8 @@ Step lastStepWhileTrue(const Cue& cue, const Timeline& timeline, Step last) {
     StepTrace trace(timeline, timeline.step());
     while (trace.last() < last && trace.extend())
         if (cue.situation ? !cue.situation->holds(trace.world())
-                          : condition && !condition->holds(FactsOfWorld{trace.world()}))
+                          : condition && !condition->holds(WorldFacts{
+                                             trace.world(), timeline.topic().info(), trace.last()}))
             return trace.last() - 1;
     return last;
 }
@@ -176,8 +176,7 @@ void Playback::moveSilently(int branch, Step step, Time time) {
     isOwnMove_ = wasOwn;
 }
 
-void Playback::jumpTo(const Cue& cue) {
-    Cue destination = cue;  // it may be in the table, which moving can rebuild
+void Playback::jumpTo(Cue destination) {
     pause();
     explanation_.reset();
     setMode(Mode::resting);
@@ -195,8 +194,10 @@ void Playback::startLeg(Cue destination) {
         destination.step > timeline().step() + maxLegSteps && step <= timeline().stepCount())
         moveSilently(destination.branch, step, timeline().timeAt(step));
     cue_.reset();
-    const auto plan = speed.isGuided() || mode_ != Mode::playing ? guidedBeats : evenBeats;
-    leg_ = {plan(timeline(), timeline().step(), run_.shownTime(), destination, pace()),
+    const Step here = timeline().step();
+    leg_ = {speed.isGuided() || mode_ != Mode::playing
+                ? guidedBeats(timeline(), here, run_.shownTime(), destination, pace())
+                : evenBeats(timeline(), here, run_.shownTime(), destination, pace()),
             std::move(destination)};
     if (speed.isGuided() && animation().followed.empty())
         leg_->hurry =
@@ -205,17 +206,17 @@ void Playback::startLeg(Cue destination) {
     changed.notify();
 }
 
-void Playback::startRoute(std::deque<Cue> stops) {
+void Playback::startRoute(std::vector<Cue> stops, std::optional<CausalChain> explanation) {
+    pause();
     route_ = std::move(stops);
+    explanation_ = std::move(explanation);
     routeEnd_ = explanation_ ? RouteEnd::rest : RouteEnd::pause;
     setMode(Mode::advancing);
     moveOn();
 }
 
 void Playback::playTo(Step step, double seconds) {
-    pause();
-    if (step <= timeline().step()) return;
-    explanation_.reset();
+    if (step <= timeline().step()) return pause();
     startRoute({Cue{Cue::Source::step, timeline().branch(), step, timeline().timeAt(step)}});
     if (leg_) fitTravel(leg_->beats, seconds * leg_->hurry);
 }
@@ -224,12 +225,10 @@ void Playback::playTo(Step step, double seconds) {
 void Playback::playRecording(const lesson::Recording& recording) {
     const Step end = recording.end.step;
     if (end <= timeline().step() || timeline().branch() != recording.end.branch) return;
-    pause();
-    explanation_.reset();
     std::vector<Cue> stops = stopsBetween(run_.cues(), timeline().step(), end, false);
     stops.push_back({Cue::Source::step, timeline().branch(), end, timeline().timeAt(end)});
     stops.back().eventStep = end;
-    startRoute({stops.begin(), stops.end()});
+    startRoute(std::move(stops));
 }
 
 void Playback::moveOn() {
@@ -237,7 +236,7 @@ void Playback::moveOn() {
     std::optional<Cue> destination;
     if (isOnRoute()) {
         destination = std::move(route_.front());
-        route_.pop_front();
+        route_.erase(route_.begin());
     } else {
         explanation_.reset();
         const bool isEven = mode_ == Mode::playing && !speed.isGuided() && run_.canStep();

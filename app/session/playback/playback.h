@@ -3,16 +3,13 @@
 // front end supplies the timer, and calls tick() on every frame while isAnimating().
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <optional>
 
 #include "figures/panel.h"
 #include "kernel/causes.h"
 #include "lesson/page_player.h"
-#include "session/playback/animation_clock.h"
 #include "session/playback/motion.h"
-#include "session/playback/speed_setting.h"
 #include "session/run/run.h"
 
 namespace lockstep::session {
@@ -45,7 +42,7 @@ public:
     std::optional<Cue> nextCue() const;
     // Where back() leads. Nothing at the start.
     std::optional<Cue> previousCue() const;
-    void jumpTo(const Cue& cue);
+    void jumpTo(Cue destination);
     // After an action, plays until its effect is known, unless the user is stepping by hand.
     void answerAction();
 
@@ -115,7 +112,7 @@ private:
     bool takesOfferedAction(const Action& action);
     void moveSilently(int branch, Step step, Time time);
     void startLeg(Cue destination);
-    void startRoute(std::deque<Cue> stops);
+    void startRoute(std::vector<Cue> stops, std::optional<CausalChain> explanation = {});
     void moveOn();
     void keepRunning();
     void travel(double seconds);
@@ -134,7 +131,7 @@ private:
     double rested_ = 0;  // seconds
     Move lastMove_ = Move::jump;
     // The stops after this leg, if playback does not choose them.
-    std::deque<Cue> route_;
+    std::vector<Cue> route_;
     enum class RouteEnd : std::uint8_t { none, pause, rest };
     RouteEnd routeEnd_ = RouteEnd::none;
     std::optional<CausalChain> explanation_;

@@ -5,20 +5,17 @@
 
 #include "kernel/step_trace.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/cue_words.h"
 #include "session/playback/failure_causes.h"
 #include "session/playback/playback.h"
 
 namespace lockstep::session {
 namespace {
 
-bool isSameCue(const Cue& one, const Cue& other) {
-    return one.step == other.step && one.sentence == other.sentence;
-}
-
 // The position of the first cue after the picture on screen. `shown` may be null.
 std::size_t countReached(std::span<const Cue> cues, const Cue* shown, Step step, Time time) {
-    const auto isShown = [&](const Cue& one) { return shown && isSameCue(one, *shown); };
+    const auto isShown = [&](const Cue& one) {
+        return shown && one.step == shown->step && one.sentence == shown->sentence;
+    };
     const auto isAhead = [&](const Cue& one) {
         return std::pair(one.step, one.time) > std::pair(step, time);
     };
@@ -123,7 +120,7 @@ void Playback::next() {
 
 void Playback::back() {
     if (!run_.hasTimeline()) return;
-    if (const std::optional<Cue> earlier = previousCue()) jumpTo(*earlier);
+    if (std::optional<Cue> earlier = previousCue()) jumpTo(std::move(*earlier));
 }
 
 void Playback::answerAction() {
@@ -149,8 +146,7 @@ void Playback::answerAction() {
 
 // Doing what the scenario offers is the same as choosing Next.
 bool Playback::takesOfferedAction(const Action& action) {
-    const Cue* shown = cue_ ? &*cue_ : nullptr;
-    if (!shown || shown->options.offer.empty()) return false;
+    if (!cue_ || cue_->options.offer.empty()) return false;
     const std::span<const Step> actions = timeline().manualStepsOn(timeline().branch());
     // A script may let messages arrive first, with `settle`.
     const auto offered = std::find_if(
@@ -186,15 +182,13 @@ void Playback::replayCauses() {
     if (causes.chain.steps.empty()) causes.chain = causesOfCue();
     if (causes.chain.steps.empty()) return;
     if (!causes.token.empty()) clock_.follow(causes.token);
-    std::deque<Cue> stops;
+    std::vector<Cue> stops;
     for (const Step step : causes.chain.steps) {
         stops.push_back({Cue::Source::step, last.branch, step, timeline().timeAt(step)});
         stops.back().eventStep = step;
     }
     if (causes.token.empty()) stops.back() = std::move(last);
-    pause();
-    explanation_ = std::move(causes.chain);
-    startRoute(std::move(stops));
+    startRoute(std::move(stops), std::move(causes.chain));
 }
 
 }  // namespace lockstep::session

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <utility>
 
 #include "base/message.h"
@@ -11,7 +10,6 @@
 #include "kernel/short_text.h"
 #include "session/lesson/hidden_flaws.h"
 #include "session/playback/cue_table.h"
-#include "session/playback/milestone_text.h"
 #include "session/run/run_queries.h"
 #include "session/sandbox/sandbox_visibility.h"
 
@@ -21,13 +19,55 @@ namespace {
 constexpr std::size_t maxTracedSteps = 2000;
 constexpr Step minStepsPerPage = 8;
 constexpr std::int64_t pageQuarters = 4;
+constexpr int lastMilestoneRank = 2;
 
-// The first span above `length` whose quarters are round numbers.
-std::int64_t roundSpanAbove(std::int64_t length) {
+// The start and span of a page that has both offsets, and whose quarters are round numbers.
+std::pair<std::int64_t, std::int64_t> roundPage(std::int64_t first, std::int64_t last) {
     for (std::int64_t power = 1;; power *= 10) {
-        for (const int quarter : {2, 3, 4, 5, 10, 15})
-            if (pageQuarters * quarter * power > length) return pageQuarters * quarter * power;
+        const std::int64_t start = first / power * power;
+        for (const int quarter : {1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 15, 20, 25})
+            if (const std::int64_t span = pageQuarters * quarter * power; start + span > last)
+                return {start, span};
     }
+}
+
+// A diamond or label whose left edge may be anywhere from `lowest` to `highest`.
+struct TrackItem {
+    TimelineMilestone* milestone;
+    double left = 0;  // preferred, until the row is spread
+    double lowest = 0;
+    double highest = 0;
+    double width = 0;
+};
+
+// Keeps the items that have room, by rank. Neighbors that overlap share the move, as far as their
+// limits allow.
+std::vector<TrackItem> fitRow(const std::vector<TrackItem>& items) {
+    std::vector<TrackItem> row;
+    for (int rank = 0; rank <= lastMilestoneRank; ++rank) {
+        for (const TrackItem& item : items) {
+            if (item.milestone->rank != rank) continue;
+            const auto added = row.insert(
+                std::ranges::upper_bound(row, item.milestone, {}, &TrackItem::milestone), item);
+            double edge = -labelOverhang;
+            const auto fits = [&](const TrackItem& one) {
+                edge = std::max(edge, one.lowest);
+                return std::exchange(edge, edge + one.width) <= one.highest;
+            };
+            if (!std::ranges::all_of(row, fits)) row.erase(added);
+        }
+    }
+    for (std::size_t i = row.size(); i-- > 1;) {
+        TrackItem& before = row[i - 1];
+        before.highest = std::min(before.highest, row[i].highest - before.width);
+        before.left -= std::max(0.0, before.left + before.width - row[i].left) / 2;
+    }
+    double edge = -labelOverhang;
+    for (TrackItem& item : row) {
+        item.left = std::min(std::max({item.left, item.lowest, edge}), item.highest);
+        edge = item.left + item.width;
+    }
+    return row;
 }
 
 std::string stepAndTime(Step step, Time time) {
@@ -70,28 +110,14 @@ Step TimelineModel::firstStepFrom(std::int64_t offset) const {
     return low;
 }
 
-void TimelineModel::traceUntil(Step first, std::int64_t offset) {
-    endsIdle_ = false;
-    if (!mayLookAhead_) return;
+// Returns true if the run falls idle before the offset.
+bool TimelineModel::traceUntil(Step first, std::int64_t offset) {
+    if (!mayLookAhead_) return false;
     if (!trace_) trace_.emplace(timeline(), std::min(first, timeline().stepCount()));
-    while (!endsIdle_ && trace_->steps().size() < maxTracedSteps &&
+    while (trace_->steps().size() < maxTracedSteps &&
            offsetOf(trace_->last(), trace_->steps().back().time) < offset)
-        endsIdle_ = !trace_->extend();
-}
-
-// A scenario fills one page, in steps if no time passes in it.
-bool TimelineModel::fitScenario() {
-    const PlacedNotes& notes = simulation_.run.cues().notes();
-    if (notes.size() < 2 || timeline().step() > notes.back().step) return false;
-    isInSteps_ = notes.front().note.time == notes.back().note.time;
-    const auto offset = [this](const PlacedNote& at) { return offsetOf(at.step, at.note.time); };
-    for (std::int64_t power = 1;; power *= 10) {
-        for (const int quarter : {1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 15, 20, 25}) {
-            origin_ = pageStart_ = offset(notes.front()) / power * power;
-            span_ = pageQuarters * quarter * power;
-            if (origin_ + span_ > offset(notes.back())) return true;
-        }
-    }
+        if (!trace_->extend()) return true;
+    return false;
 }
 
 void TimelineModel::chooseScale() {
@@ -102,7 +128,15 @@ void TimelineModel::chooseScale() {
     trace_.reset();
     isInSteps_ = false;
     pageStart_ = origin_ = 0;
-    if (!showsWholeRun_ && fitScenario()) return;
+    // A scenario fills one page, in steps if no time passes in it.
+    const PlacedNotes& notes = simulation_.run.cues().notes();
+    if (!showsWholeRun_ && notes.size() > 1 && timeline().step() <= notes.back().step) {
+        isInSteps_ = notes.front().note.time == notes.back().note.time;
+        std::tie(origin_, span_) = roundPage(offsetOf(notes.front().step, notes.front().note.time),
+                                             offsetOf(notes.back().step, notes.back().note.time));
+        pageStart_ = origin_;
+        return;
+    }
 
     // An opened file fits on one page. A scenario that is resumed keeps its usual scale.
     const bool isResumed = timeline().step() > 0 && simulation_.sandbox.scenario();
@@ -111,16 +145,16 @@ void TimelineModel::chooseScale() {
     const double usual =
         std::min(simulation_.playback.speed.topicSpeed() * screenSeconds, longestSeconds);
     std::int64_t length = std::max<std::int64_t>(recorded, std::llround(usual * 1e6));
-    traceUntil(0, length);
+    const bool endsIdle = traceUntil(0, length);
     isInSteps_ = recorded == 0 && steps > minStepsPerPage;
-    if (endsIdle_) {
+    if (endsIdle && trace_) {
         steps = trace_->last();
         length = timeOf(steps).count();
         isInSteps_ = isInSteps_ || length == 0 || !timeline().topic().info().network;
     } else if (simulation_.sandbox.scenario()) {
         steps *= 3;  // room for what the script sets in motion
     }
-    span_ = roundSpanAbove(isInSteps_ ? std::max(steps, minStepsPerPage) : length);
+    span_ = roundPage(0, isInSteps_ ? std::max(steps, minStepsPerPage) : length).second;
 }
 
 void TimelineModel::turnPage() {
@@ -129,12 +163,11 @@ void TimelineModel::turnPage() {
     const std::int64_t now = offsetOf(timeline().step(), shown);
     const std::int64_t intoPage = ((now - origin_) % span_ + span_) % span_;
     const std::int64_t start = std::max<std::int64_t>(0, now - intoPage);
-    if (start != pageStart_ || branch_ != timeline().branch() ||
-        revision_ != timeline().revision() || (trace_ && !trace_->matchesTimeline()))
+    const std::pair version(timeline().branch(), timeline().revision());
+    if (start != pageStart_ || version != version_ || (trace_ && !trace_->matchesTimeline()))
         trace_.reset();
     pageStart_ = start;
-    branch_ = timeline().branch();
-    revision_ = timeline().revision();
+    version_ = version;
     traceUntil(firstStepFrom(start), start + span_);
 }
 
@@ -143,48 +176,67 @@ void TimelineModel::setShowsWholeRun(bool showsWholeRun) {
 }
 
 // A diamond for each cue. Those that are still ahead have no label, which would give them away.
-void TimelineModel::placeMilestones(Step first, Step end, const LabelWidth& measure) {
+std::vector<TimelineMilestone> TimelineModel::milestonesBetween(Step first, Step end) const {
     end = std::min(end, timeline().stepCount() + 1);
-    if (first >= end) return;
-    std::vector<TimelineMilestone> all;
-    std::map<Step, std::string> labels;
+    if (first >= end) return {};
+    // Of a step's two cues, the one on screen gives the label.
+    const Cue* shown = simulation_.playback.cue();
+    if (shown && (shown->source == Cue::Source::answer || shown->label.empty())) shown = nullptr;
     // On a long page, only the steps near the handle are read.
     const Step here = timeline().step();
     const Step from = std::max(first, here - std::min<Step>(here, maxTracedSteps));
     const Step last = std::min<Step>(end - 1, here + maxTracedSteps);
-    const std::span<const Cue> table =
-        simulation_.run.cues().between(from, last + cueSettlingSteps);
-    for (const Cue& cue : std::vector(table.begin(), table.end())) {
+    std::vector<TimelineMilestone> all;
+    for (const Cue& cue : simulation_.run.cues().between(from, last + cueSettlingSteps)) {
         const Step step = cue.source == Cue::Source::answer ? cue.step : cue.eventStep;
         if (step < first || step >= end) continue;
-        const bool isViolation = cue.source == Cue::Source::violation;
         if (all.empty() || all.back().step < step) all.push_back({step, placeOf(step), {}});
-        if (all.back().isViolation) continue;
-        all.back().isViolation = isViolation;
-        all.back().ink = cue.ink == drawing::Ink::text ? drawing::Ink::accent : cue.ink;
-        all.back().rank = isViolation || step == here        ? 0
-                          : cue.source == Cue::Source::event ? lastMilestoneRank
-                                                             : 1;
+        TimelineMilestone& milestone = all.back();
+        if (milestone.isViolation) continue;
+        milestone.isViolation = cue.source == Cue::Source::violation;
+        milestone.ink = cue.ink == drawing::Ink::text ? drawing::Ink::accent : cue.ink;
+        milestone.rank = milestone.isViolation || step == here ? 0
+                         : cue.source == Cue::Source::event    ? lastMilestoneRank
+                                                               : 1;
         if (step > here && !showsWholeRun_) continue;
-        if (!cue.label.empty()) {
-            labels[step] = cue.label;
-        } else if (const Event* event = milestoneEvent(eventsOf(step));
-                   event && !labels.contains(step)) {
-            labels[step] =
+        const std::string& label = (shown && shown->eventStep == step ? *shown : cue).label;
+        if (!label.empty()) milestone.label = label;
+        if (const Event* event = milestone.label.empty() ? milestoneEvent(eventsOf(step)) : nullptr)
+            milestone.label =
                 milestoneLabel(*event, timeline().setup(), simulation_.sandbox.content());
+    }
+    return all;
+}
+
+// Simultaneous diamonds move apart a little. Each label stays above its diamond, if it has room.
+void TimelineModel::placeMilestones(std::vector<TimelineMilestone> all, const LabelWidth& measure) {
+    constexpr double gap = 12;
+    constexpr double inset = 1;
+    std::vector<TrackItem> diamonds;
+    diamonds.reserve(all.size());
+    for (TimelineMilestone& one : all)
+        diamonds.push_back(
+            {&one, one.x, one.x, std::min(width_, one.x + 2 * diamondPitch), diamondPitch});
+    diamonds = fitRow(diamonds);
+    std::vector<TrackItem> labels;
+    for (const TrackItem& diamond : diamonds) {
+        const double x = diamond.milestone->x = diamond.left;
+        if (diamond.milestone->label.empty()) continue;
+        const double length = diamond.milestone->labelWidth = measure(diamond.milestone->label);
+        labels.push_back({diamond.milestone, x - length / 2,
+                          std::max(-labelOverhang, x + inset - length),
+                          std::min(width_ + labelOverhang - length, x - inset), length + gap});
+    }
+    labels = fitRow(labels);
+    for (const TrackItem& diamond : diamonds) {
+        TimelineMilestone& placed = view_.milestones.emplace_back(*diamond.milestone);
+        const auto label = std::ranges::find(labels, diamond.milestone, &TrackItem::milestone);
+        if (label == labels.end()) {
+            placed.label.clear();
+        } else {
+            placed.labelLeft = label->left;
         }
     }
-    // A step can have two cues.
-    if (const Cue* shown = simulation_.playback.cue();
-        shown && shown->source != Cue::Source::answer && !shown->label.empty() &&
-        labels.contains(shown->eventStep))
-        labels[shown->eventStep] = shown->label;
-    view_.milestones = placeDiamonds(all, width_);
-    for (TimelineMilestone& milestone : view_.milestones) {
-        milestone.label = labels[milestone.step];
-        milestone.labelWidth = measure(milestone.label);
-    }
-    placeLabels(view_.milestones, width_);
 }
 
 const TimelineView& TimelineModel::update(double width, const LabelWidth& measure) {
@@ -196,7 +248,7 @@ const TimelineView& TimelineModel::update(double width, const LabelWidth& measur
     if (!isLaidOut() || leavesScenario) chooseScale();
     if (showsWholeRun_) {
         isInSteps_ = true;
-        span_ = roundSpanAbove(timeline().stepCount());
+        span_ = roundPage(0, timeline().stepCount()).second;
     }
     turnPage();
     view_ = {};
@@ -206,7 +258,7 @@ const TimelineView& TimelineModel::update(double width, const LabelWidth& measur
     if (end <= timeline().stepCount()) view_.nextPage = end;
     if (hidesFuture()) end = std::min(end, timeline().step() + 1);
 
-    if (!hidesEvents()) placeMilestones(first, end, measure);
+    if (!hidesEvents()) placeMilestones(milestonesBetween(first, end), measure);
     for (const Step step : flawedSteps(timeline()))
         if (step >= first && step < end) view_.flaws.push_back(placeOf(step));
     addTicks();

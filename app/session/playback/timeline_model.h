@@ -3,16 +3,38 @@
 // Upcoming steps are found on a copy of the world.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "drawing/ink.h"
 #include "kernel/step_trace.h"
-#include "session/playback/timeline_layout.h"
 #include "session/run/simulation.h"
 
 namespace lockstep::session {
+
+inline constexpr double diamondPitch = 15;
+inline constexpr double labelOverhang = 16;  // past each end of the track
+
+// A diamond, which is solid once the run has reached its step.
+struct TimelineMilestone {
+    Step step = 0;
+    double x = 0;
+    drawing::Ink ink;
+    int rank = 0;  // the lowest gets its room first
+    bool isViolation = false;
+    std::string label = {};  // empty if there is no room
+    double labelLeft = 0;
+    double labelWidth = 0;
+};
+
+using LabelWidth = std::function<double(const std::string&)>;
+// For 12 px type, where the front end cannot measure it.
+inline double estimateLabelWidth(const std::string& label) {
+    return 6.6 * static_cast<double>(label.size());
+}
 
 // Positions are pixels from the left end of the track, at the default text size.
 struct TimelineView {
@@ -76,11 +98,11 @@ private:
     double placeOfOffset(std::int64_t offset) const;
     double placeOf(Step step, Time time) const;
     Step firstStepFrom(std::int64_t offset) const;
-    void traceUntil(Step first, std::int64_t offset);
+    bool traceUntil(Step first, std::int64_t offset);
     void chooseScale();
-    bool fitScenario();
     void turnPage();
-    void placeMilestones(Step first, Step end, const LabelWidth& measure);
+    std::vector<TimelineMilestone> milestonesBetween(Step first, Step end) const;
+    void placeMilestones(std::vector<TimelineMilestone> all, const LabelWidth& measure);
     void addTicks();
     void addLanes();
 
@@ -94,10 +116,8 @@ private:
     std::int64_t pageStart_ = 0;
     double width_ = 1;
 
-    std::optional<StepTrace> trace_;  // of this page
-    bool endsIdle_ = false;
-    int branch_ = 0;
-    std::size_t revision_ = 0;
+    std::optional<StepTrace> trace_;       // of this page
+    std::pair<int, std::size_t> version_;  // the branch and revision that it traces
     TimelineView view_;
 };
 

@@ -2,7 +2,7 @@
 #include "session/sandbox/prediction_controller.h"
 
 #include "base/message.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 
 namespace lockstep::session {
 

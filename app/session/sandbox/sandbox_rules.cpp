@@ -7,7 +7,6 @@
 #include "kernel/step_words.h"
 #include "lesson/run.h"
 #include "session/playback/event_entries.h"
-#include "session/playback/milestone_text.h"
 #include "session/sandbox/sandbox_visibility.h"
 
 namespace lockstep::session {
@@ -50,10 +49,10 @@ void addLinesOf(const Event& event, const AnyWorld& before, const lesson::Sandbo
                 std::any_of(active.begin(), active.end(), isThisLine) ||
                 !lineApplies(lines[line], timeline) || !isRuleShown(content.rules[rule], timeline))
                 continue;
-            active.push_back({rule, line, event.atServer ? setup.label(event.where) : std::string(),
-                              fillFirstTemplate(lines[line].values, labeledFields(event, setup),
-                                                maxValuesLength),
-                              isBroken});
+            active.push_back(
+                {rule, line, event.atServer ? setup.label(event.where) : std::string(),
+                 TemplateFields{event, setup}.fillFirst(lines[line].values, maxValuesLength),
+                 isBroken});
         }
     }
 }

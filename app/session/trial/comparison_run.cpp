@@ -8,7 +8,7 @@
 #include "exercises/checking.h"
 #include "figures/view.h"
 #include "lesson/results.h"
-#include "session/playback/cue_words.h"
+#include "session/playback/cue.h"
 #include "session/sandbox/sandbox_settings.h"
 #include "session/trial/drawn_contrast.h"
 
