@@ -19,9 +19,11 @@ public:
 
     // Every token arrives before the picture rests.
     void addLeg(const lesson::RunPosition& from, const session::Cue& to) {
-        const auto plan =
-            pace_.kind == session::Pace::Kind::guided ? session::guidedBeats : session::evenBeats;
-        for (const session::Beat& beat : plan(run_, from.step, from.time, to, pace_)) {
+        const std::vector<session::Beat> beats =
+            pace_.kind == session::Pace::Kind::guided
+                ? session::guidedBeats(run_, from.step, from.time, to, pace_)
+                : session::evenBeats(run_, from.step, from.time, to, pace_);
+        for (const session::Beat& beat : beats) {
             if (beat.step > from.step) animate(beat);
             const lesson::RunPosition at{to.branch, beat.step, beat.time};
             if (beat.motion > 0) add({at, beat.time, beat.motion});
