@@ -51,6 +51,7 @@ if(EMSCRIPTEN)
   include(optimization.cmake)
   execute_process(COMMAND "${EMSCRIPTEN_ROOT_PATH}/em-config" BINARYEN_ROOT
     OUTPUT_VARIABLE binaryen OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  set(compressor "${CMAKE_CURRENT_SOURCE_DIR}/compress_module.js")
   foreach(module engine teaching)
     target_link_options(${module} PRIVATE --no-entry --profiling-funcs
       -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB -sINITIAL_MEMORY=64MB -sALLOW_TABLE_GROWTH
@@ -67,6 +68,8 @@ if(EMSCRIPTEN)
         --simplify-locals --vacuum --coalesce-locals --reorder-locals --merge-blocks --vacuum
         --duplicate-function-elimination --reorder-functions-by-name --strip-debug
         --generate-stack-ir --optimize-stack-ir
-      COMMAND xz --force --keep --check=crc32 --lzma2=preset=9e,dict=16MiB,pb=0,lc=4 ${module}.wasm)
+      COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} "${compressor}" ${module}.wasm ${module}.bin)
+    set_property(TARGET ${module} APPEND PROPERTY LINK_DEPENDS
+      "${compressor}" "${CMAKE_CURRENT_SOURCE_DIR}/src/module_streams.js")
   endforeach()
 endif()

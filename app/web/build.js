@@ -123,7 +123,7 @@ async function addCourses() {
 async function addEngine(engine) {
     const { js } = await bundle({ entryPoints: ['src/worker.ts'], engine });
     return {
-        engine: addAsset(`${engine}.bin`, readBuilt(`app/web/${engine}.wasm.xz`)),
+        engine: addAsset(`${engine}.bin`, readBuilt(`app/web/${engine}.bin`)),
         worker: addAsset(`${engine}-worker.js`, js),
     };
 }

@@ -163,7 +163,7 @@ build_modules_with_cache() {
     build_modules
     mkdir -p "$1"
     rm -f "$1"/*.tar
-    tar -cf "$archive.partial" -C "$root/build/web" app/web/{engine,teaching}.{js,wasm,wasm.xz} \
+    tar -cf "$archive.partial" -C "$root/build/web" app/web/{engine,teaching}.{js,wasm,bin} \
         core/catalog/rules split licenses.txt
     mv "$archive.partial" "$archive"
 }

@@ -3,6 +3,7 @@
 import { XzReadableStream } from 'xz-decompress';
 import { fromBase64 } from './bytes';
 import type { EngineCode } from './engine';
+import { joinStreams } from './module_streams.js';
 
 const embedded = (path: string) => document.getElementById(path)?.textContent;
 
@@ -44,19 +45,19 @@ async function download(path: string): Promise<Response> {
 }
 
 /** The file is compressed with xz, which is a third smaller than gzip and needs no server support. */
-export async function loadCompressed(path: string, type: string): Promise<Response> {
+export async function loadCompressed(path: string): Promise<Response> {
     const inline = embedded(path);
     const { body } = inline ? new Response(fromBase64(inline)) : await download(path);
     if (!body) throw new Error(`${path} is empty.`);
-    return new Response(new XzReadableStream(body), { headers: { 'content-type': type } });
+    return new Response(new XzReadableStream(body));
 }
 
 export async function loadEngineCode({
     engine,
     worker,
 }: typeof ASSETS.student): Promise<EngineCode> {
-    const response = await loadCompressed(engine, 'application/wasm');
-    return { module: await WebAssembly.compileStreaming(response), worker };
+    const response = await loadCompressed(engine);
+    return { module: await WebAssembly.compile(joinStreams(await response.arrayBuffer())), worker };
 }
 
 /** What a teacher has added with `lockstep publish`. */

@@ -39,7 +39,7 @@ export function coursesForFirstVisit(link: string): string[] {
 }
 
 async function loadByPath<Value>(asset: string): Promise<Record<string, Value>> {
-    const response = await loadCompressed(asset, 'application/json');
+    const response = await loadCompressed(asset);
     return (await response.json()) as Record<string, Value>;
 }
 
