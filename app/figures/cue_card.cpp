@@ -262,9 +262,10 @@ double crossingCost(const Coverage& taken, Point start, Point end) {
     constexpr double clearance = 12;  // from the subject itself
     constexpr double share = 0.008;
     const double length = distance(start, end) - clearance;
+    const Point along = unit(end - start);
     double cost = 0;
-    for (int i = 0; i * Coverage::cellSize < length; ++i)
-        cost += taken.costOf(around(start + unit(end - start) * (i * Coverage::cellSize), {0, 0}));
+    for (int i = 0; i * Coverage::cellSize < length && cost * share < farCost / 2; ++i)
+        cost += taken.costOf(around(start + along * (i * Coverage::cellSize), {0, 0}));
     return std::min(cost * share, farCost / 2);
 }
 
@@ -297,15 +298,18 @@ public:
     void tryShape(Size box, double shapeCost) {
         const auto rows = static_cast<int>((area_.height - box.height) / Coverage::cellSize);
         const auto columns = static_cast<int>((area_.width - box.width) / Coverage::cellSize);
-        const auto isTooFar = [&](double before, double after) {
-            return shapeCost + std::max(before, after) - idealGap >= lowest_;
+        // The least that a place costs for its distance along one axis.
+        const auto leastCost = [&](double start, double size, double middle, double targetSize) {
+            const double apart = std::abs(start + size / 2 - middle);
+            return shapeCost + std::max(0.0, apart - (size + targetSize) / 2 - idealGap) +
+                   apart / centerDistancePerCost;
         };
         for (int row = 0; row <= std::max(rows, 0); ++row) {
             const double y = area_.bottom() - box.height - row * Coverage::cellSize;
-            if (isTooFar(y - target_.bottom(), target_.y - y - box.height)) continue;
+            if (leastCost(y, box.height, target_.center().y, target_.height) > lowest_) continue;
             for (int column = 0; column <= std::max(columns, 0); ++column) {
                 const double x = area_.x + column * Coverage::cellSize;
-                if (!isTooFar(x - target_.right(), target_.x - x - box.width))
+                if (leastCost(x, box.width, target_.center().x, target_.width) <= lowest_)
                     tryPlace({x, y, box.width, box.height}, shapeCost);
             }
         }
@@ -314,6 +318,7 @@ public:
 private:
     static constexpr double idealGap = 26;
     static constexpr double farGap = 100;  // a little under 120 px in the window
+    static constexpr double centerDistancePerCost = 20;
 
     // While the run goes on, only the diagram's margins are sure to stay free.
     bool isExposed(const Rect& rect) const {
@@ -322,12 +327,14 @@ private:
     }
 
     void tryPlace(const Rect& rect, double cost) {
-        cost += taken_->costOf(grown(rect, 3)) + (isExposed(rect) ? farCost / 2 : 0);
+        const double covered = taken_->costOf(grown(rect, 3));
+        if (cost + covered >= lowest_) return;
+        cost += covered + (isExposed(rect) ? farCost / 2 : 0);
         if (cost >= lowest_) return;
         const auto [start, end] = tailOf(rect, target_);
         cost += std::abs(distance(start, end) - idealGap) +
                 (gapBetween(rect, reach_) > farGap ? farCost : 0) +
-                distance(rect.center(), target_.center()) / 20;
+                distance(rect.center(), target_.center()) / centerDistancePerCost;
         if (cost < lowest_) cost += crossingCost(*taken_, start, end);
         if (cost >= lowest_) return;
         lowest_ = cost;

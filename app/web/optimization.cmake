@@ -2,7 +2,7 @@
 # Chooses between speed and size for each library of the WebAssembly modules.
 
 # Every step spends most of its time in these. Everything else is optimized for size.
-foreach(library base drawing figures_catalog palette svg)
+foreach(library base drawing figures_catalog figures_overlays palette svg)
   target_compile_options(lockstep_${library} PRIVATE -O2)
 endforeach()
 # These do little work per step, so they trade more speed for size.
@@ -10,7 +10,7 @@ lockstep_folders_with(topicFigures "${PROJECT_SOURCE_DIR}/app/figures" CMakeList
 list(TRANSFORM topicFigures PREPEND figures_)
 lockstep_folders_with(exercises "${PROJECT_SOURCE_DIR}/core/exercises" CMakeLists.txt)
 list(TRANSFORM exercises PREPEND exercises_)
-foreach(library figures_cards figures_overlays figures_rings figures_sheets grading io lesson
+foreach(library figures_cards figures_rings figures_sheets grading io lesson
     practice script session sheets slides suspend_data table web web_codec web_teaching
     ${topicFigures} ${exercises})
   target_compile_options(lockstep_${library} PRIVATE -Oz)

@@ -112,6 +112,12 @@ private:
                 .reveals = ownerFact_;
     }
 
+    // Hundreds of arcs are too thin to show a sweep, and too slow to paint anew in every frame.
+    double sweptShare() const {
+        const double share = scene_.progress(scene_.timing.sweep);
+        return summary_.arcs.size() > maxDots ? std::round(share) : share;
+    }
+
     // Among more servers than colors, only those that have a bin of their own are colored.
     void addArcs() {
         const auto isListed = [&](Symbol server) {
@@ -123,7 +129,7 @@ private:
         for (const Summary::Stretch& arc : summary_.arcs)
             if (!scene_.view.needs.blanks && !scene_.hides("owners") && isListed(arc.owner))
                 local.addBand(owned[arc.owner], arc.from, arc.to, -bandHalf_, bandHalf_);
-        const double sweep = scene_.progress(scene_.timing.sweep);
+        const double sweep = sweptShare();
         for (const Summary::Stretch& arc : summary_.movedArcs) {
             const double front = std::lerp(arc.to, arc.from, sweep);
             if (sweep < 1)
@@ -323,7 +329,7 @@ private:
 
     // A moving key lights up when the sweep passes it.
     bool isSwept(double degrees) const {
-        const double sweep = scene_.progress(scene_.timing.sweep);
+        const double sweep = sweptShare();
         for (const Summary::Stretch& arc : summary_.movedArcs)
             if (const double ahead = std::fmod(arc.to - degrees + 720, 360);
                 ahead <= arc.to - arc.from)

@@ -78,8 +78,8 @@ export function Rules({ rules, showsAll, isPlaying }: RulesProps) {
     const code = !showsAll && rules[0]?.code;
     return (
         <div ref={list} class={isPlaying ? 'rules playing' : 'rules'}>
-            {rules.map((rule) => (
-                <Cached key={rule.title} by={[rule, showsAll]}>
+            {rules.map((rule, index) => (
+                <Cached key={index} by={[rule, showsAll]}>
                     {showsAll ? (
                         <ListedRule rule={rule} onShowCode={showCode(rule.code)} />
                     ) : (
