@@ -5,7 +5,8 @@
 #include <QTest>
 #include <algorithm>
 
-#include "lesson/link_ids.h"
+#include "lesson/sandbox.h"
+#include "session/playback/cue_table.h"
 #include "stage/stage.h"
 #include "window/main_window.h"
 #include "window/session.h"
@@ -62,39 +63,68 @@ Row framesOf(const MovingScene& scene, const Catalog& catalog,
         "frames/s",      "19 of 20 frames; up to " + std::to_string(tokens) + " separate tokens"};
 }
 
+// The sorted times of the frames that change the picture, from the first note to the last. Each one
+// advances as far as six real frames, which is more work per frame but keeps the benchmark short.
+std::vector<double> playToLastNote(window::MainWindow& window) {
+    constexpr double frameSeconds = 0.1;
+    constexpr int maxFrames = 10'000;
+    session::Playback& playback = window.session().playback();
+    const stage::Stage& stage = *window.workspace().stage().stage();
+    const auto isOnLastNote = [&] {
+        const session::Cue* cue = playback.cue();
+        return cue && cue->source == session::Cue::Source::note &&
+               cue->noteIndex + 1 == window.session().run().cues().notes().size();
+    };
+    std::vector<double> times;
+    playback.play();
+    for (int frame = 0; !isOnLastNote(); ++frame) {
+        if (frame == maxFrames || !playback.isPlaying()) qFatal("Play misses the last note.");
+        const auto shown = stage.figure();
+        const double began = processorSeconds();
+        playback.tick(frameSeconds);
+        QApplication::sendPostedEvents();
+        // A held frame costs almost nothing, and would flatter the result.
+        if (stage.figure() != shown) times.push_back(processorSeconds() - began);
+    }
+    if (playback.isPlaying()) qFatal("Play goes on after the last note.");
+    std::sort(times.begin(), times.end());
+    return times;
+}
+
 }  // namespace
 
-// The sandbox's own scenario, from its first cue to its last.
-Row framesOfLostCache(const Catalog& catalog, const figures::FigureCatalog& figures) {
+Row slowestScenario(const Catalog& catalog, const figures::FigureCatalog& figures,
+                    const std::string& topic, const std::string& only) {
     window::MainWindow window(catalog, figures);
+    window.look().setReducedMotion(false);
     window.resize(1366, 768);
     window.show();
     (void)QTest::qWaitForWindowExposed(&window);
-    window.startTopic(*catalog.find("design"));
-    window.session().sandbox().openScenario(
-        lesson::findScenario("design", "a-lost-cache-server").index);
-    QTest::qWait(500);
-    session::Playback& playback = window.session().playback();
-    playback.play();
-    std::vector<double> times;
-    while (playback.isPlaying()) {
-        const double began = processorSeconds();
-        const Time shown = window.session().run().shownTime();
-        playback.tick(1.0 / 60);
-        QApplication::sendPostedEvents();
-        // A held frame costs almost nothing, and would flatter the result.
-        if (window.session().run().shownTime() != shown)
-            times.push_back(processorSeconds() - began);
+    window.startTopic(*catalog.find(topic));
+    // The window restores the pace of an earlier benchmark, and Steady does not stop at notes.
+    window.session().playback().speed.setPace(session::Pace::Kind::guided);
+    const auto& scenarios = lesson::builtInSandbox(topic).scenarios;
+    double slowest = 0;
+    std::string detail;
+    for (std::size_t i = 0; i < scenarios.size(); ++i) {
+        if (!only.empty() && scenarios[i].id != only) continue;
+        window.session().sandbox().openScenario(i);
+        QTest::qWait(50);
+        const std::vector<double> times = playToLastNote(window);
+        if (times.empty()) qFatal("The scenario does not move.");
+        const double most = times[times.size() * 19 / 20];
+        if (most <= slowest) continue;
+        slowest = most;
+        detail = scenarios[i].id + ": 19 of 20 moving frames; half within " +
+                 readable(1000 * times[times.size() / 2]) + " ms";
     }
-    if (times.size() < 60) qFatal("The scene does not move.");
-    std::sort(times.begin(), times.end());
-    return {
-        "Window: a lost cache server",
-        1 / times[times.size() * 19 / 20],
-        Wanted::atLeast,
-        60,
-        "frames/s",
-        "19 of 20 moving frames; half within " + readable(1000 * times[times.size() / 2]) + " ms"};
+    if (slowest == 0) qFatal("There is no such scenario.");
+    return {"Window: the slowest scenario of " + topic,
+            1 / slowest,
+            Wanted::atLeast,
+            60,
+            "frames/s",
+            detail};
 }
 
 std::vector<Row> tokensInMotion(const Catalog& catalog, const figures::FigureCatalog& figures) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "catalog/catalog.h"
@@ -11,6 +12,8 @@ namespace lockstep::bench {
 
 // The whole window's frames while requests and keys move.
 std::vector<Row> tokensInMotion(const Catalog& catalog, const figures::FigureCatalog& figures);
-Row framesOfLostCache(const Catalog& catalog, const figures::FigureCatalog& figures);
+// Plays each of the topic's scenarios, or only the one with this id, to its last note.
+Row slowestScenario(const Catalog& catalog, const figures::FigureCatalog& figures,
+                    const std::string& topic, const std::string& only = {});
 
 }  // namespace lockstep::bench

@@ -42,6 +42,8 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
+constexpr const char* mainTopics[] = {"raft", "paxos", "balance", "breaker", "ring"};
+
 // Milliseconds of each of many repetitions, in order of length.
 std::vector<double> timesOf(int repetitions, const std::function<void(int)>& work) {
     std::vector<double> times;
@@ -117,7 +119,7 @@ Row stepToPainted(window::MainWindow& window) {
 Row nextToPainted(window::MainWindow& window, const Catalog& catalog) {
     window.look().setReducedMotion(false);
     std::vector<double> times;
-    for (const char* topic : {"raft", "paxos", "balance", "breaker", "ring"}) {
+    for (const char* topic : mainTopics) {
         window.startTopic(*catalog.find(topic));
         QTest::qWait(500);
         const auto presses = timesOf(16, [&](int) {
@@ -471,7 +473,13 @@ std::vector<Row> measure(const QStringList& wanted) {
     add(QLatin1String("nine servers"), [&] { return nineServers(catalog, figures); });
     add(QLatin1String("compare"), [&] { return comparing(catalog, figures); });
     add(QLatin1String("tokens"), [&] { return tokensInMotion(catalog, figures); });
-    add(QLatin1String("design"), [&] { return std::vector{framesOfLostCache(catalog, figures)}; });
+    for (const std::string topic : mainTopics) {
+        add(QLatin1String(("scenarios " + topic).c_str()),
+            [&] { return std::vector{slowestScenario(catalog, figures, topic)}; });
+    }
+    add(QLatin1String("scenarios design"), [&] {
+        return std::vector{slowestScenario(catalog, figures, "design", "a-lost-cache-server")};
+    });
     add(QLatin1String("ring drag"), [&] { return std::vector{ringDrag(catalog, figures)}; });
     add(QLatin1String("callout drag"), [&] { return std::vector{calloutDrag(catalog, figures)}; });
     add(QLatin1String("stage packets"), [&] { return std::vector{stageFrame(catalog, figures)}; });

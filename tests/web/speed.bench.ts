@@ -78,13 +78,14 @@ for (const lesson of ['cs451/week-1-quorums', 'raft/election'])
         site.close();
     });
 
-/** Runs in the page. The 95th percentile of the time from a click to its painted frame. */
+/** Runs in the page. The time from each click to its painted frame, until one would leave. */
 async function timeResponses({ command, count }: { command: string; count: number }) {
     const times: number[] = [];
     for (let i = 0; i < count; ++i) {
         await new Promise(requestAnimationFrame);
         const control = document.querySelector<HTMLElement>(`[data-command=${command}]`);
         if (!control) throw new Error(`There is no button for ${command}.`);
+        if (control.textContent === 'Next: the course') break;
         const start = performance.now();
         control.click();
         // The next task runs after this frame's style, layout and paint.
@@ -95,25 +96,73 @@ async function timeResponses({ command, count }: { command: string; count: numbe
         });
         times.push(performance.now() - start);
     }
-    return times.sort((a, b) => a - b)[Math.floor(count * 0.95)] ?? NaN;
+    return times;
 }
+
+const percentile95 = (times: number[]) =>
+    times.sort((a, b) => a - b)[Math.floor(times.length * 0.95)] ?? NaN;
 
 test('a step is drawn', async ({ page }) => {
     await openRaft(page);
-    const time = await page.evaluate(timeResponses, { command: 'step', count: 300 });
-    report('A step, 95th percentile', time, 'ms').toBeLessThanOrEqual(16);
+    const times = await page.evaluate(timeResponses, { command: 'step', count: 300 });
+    report('A step, 95th percentile', percentile95(times), 'ms').toBeLessThanOrEqual(16);
 });
+
+async function openFirstScenario(page: Page, topic: string) {
+    const sandbox = readFileSync(`${root}/lessons/${topic}/sandbox.yaml`, 'utf8');
+    const id = /^scenarios:\n[^]*?^ +id: (.+)/m.exec(sandbox)?.[1] ?? '';
+    await page.goto('about:blank');
+    await page.goto(`#/sandbox/${topic}/${id}`);
+    await expect(item(page, 'cue')).toBeVisible();
+}
+
+/** Runs in the page until Play stops. The rate of the frames that change the picture. */
+async function measurePlay() {
+    let changes = 0;
+    new MutationObserver(() => ++changes).observe(
+        document.querySelector('.canvas > svg') ?? document,
+        { attributes: true, childList: true, subtree: true },
+    );
+    let [frames, milliseconds, heldFrames] = [0, 0, 0];
+    let before = await new Promise(requestAnimationFrame);
+    while (document.querySelector('[data-command=play].pause')) {
+        const now = await new Promise(requestAnimationFrame);
+        // A held frame is never late, and would flatter the result.
+        if (changes > 0) [frames, milliseconds] = [frames + 1, milliseconds + now - before];
+        heldFrames = changes > 0 ? 0 : heldFrames + 1;
+        [changes, before] = [0, now];
+        // Nobody needs the time to read.
+        if (heldFrames === 30) document.querySelector<HTMLElement>('[data-command=next]')?.click();
+    }
+    return (1000 * frames) / milliseconds;
+}
 
 test.describe('with Inspect closed', () => {
     test.use(inspectClosed);
 
-    // The clicks alternate between starting a motion and skipping to its sentence.
+    // The clicks alternate between starting a motion and skipping to its sentence. They go through
+    // the topic's scenarios, and start over after the last one.
     for (const topic of mainCourses)
         test(`Next responds: ${topic}`, async ({ page }) => {
-            await page.goto(`#/sandbox/${topic}`);
-            await expect(item(page, 'cue')).toBeVisible();
-            const time = await page.evaluate(timeResponses, { command: 'next', count: 100 });
+            const times: number[] = [];
+            while (times.length < 100) {
+                await openFirstScenario(page, topic);
+                const count = 100 - times.length;
+                times.push(...(await page.evaluate(timeResponses, { command: 'next', count })));
+            }
+            const time = percentile95(times);
             report(`Next in ${topic}, 95th percentile`, time, 'ms').toBeLessThanOrEqual(16);
+        });
+
+    for (const topic of mainCourses)
+        test(`the first scenario animates: ${topic}`, async ({ page }) => {
+            await openFirstScenario(page, topic);
+            await button(page, 'Play').click();
+            await expect(button(page, 'Pause')).toBeVisible();
+            const rate = await page.evaluate(measurePlay);
+            // On the last note, Next names the following scenario.
+            await expect(button(page, /^Next: /)).toBeVisible();
+            report(`The first scenario of ${topic}`, rate, 'frames/s').toBeGreaterThanOrEqual(58);
         });
 });
 
