@@ -320,6 +320,10 @@ void MainWindow::showOpened() {
     author_->suspend();
     // An autosaved run can be the open lesson's own, which is not shown without its text.
     session_.lesson().showsPage() ? workspace_->showLesson() : workspace_->showRunAlone();
+    // The user has not stepped through this run, so their next action gets an answer.
+    session::Playback& playback = session_.playback();
+    if (!session_.lesson().showsPage() && playback.mode() == session::Playback::Mode::paused)
+        playback.rest();
 }
 
 void MainWindow::moveFocus(int by) {

@@ -82,6 +82,14 @@ TEST_F(Callout, AClickOnTheLeaderTakesTheOffer) {
     EXPECT_EQ(sentence(), "S4 asks for votes.");
 }
 
+TEST_F(Callout, AnActionInAResumedRunGetsAnAnswer) {
+    openScenario();
+    playback.pause();
+    simulation.sandbox.resume(simulation.run.sharedTimeline(), {});
+    ASSERT_EQ(simulation.sandbox.act("command S1 x=1"), "");
+    EXPECT_EQ(playback.mode(), Playback::Mode::advancing);
+}
+
 TEST_F(Callout, WhyAddsTheReasonUntilTheNextCue) {
     openScenario();
     EXPECT_THAT(links(), ElementsAre("why"));

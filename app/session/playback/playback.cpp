@@ -135,9 +135,8 @@ void Playback::pause() {
 }
 
 void Playback::rest() {
-    const bool isStepping = mode_ == Mode::paused;
     pause();
-    if (!isStepping) setMode(Mode::resting);
+    setMode(Mode::resting);
 }
 
 void Playback::suspend() {

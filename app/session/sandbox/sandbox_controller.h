@@ -64,7 +64,7 @@ public:
     std::string openTopic(const TopicInterface& topic);
     // Opens one of the current topic's scenarios at its first cue, with its script recorded ahead.
     std::string openScenario(std::size_t index);
-    // Continues a run that the user left for another topic.
+    // Continues a run that the user left. Its next action gets an answer.
     void resume(std::shared_ptr<Timeline> timeline, const RunFile& file);
     // Says which scenario a saved run began with, before that run is opened. It then has that
     // scenario's name and screen, and counts as the user's own work. An unknown id has no effect.

@@ -168,6 +168,7 @@ std::string SandboxController::open(const TopicInterface& topic, std::size_t ind
 
 void SandboxController::resume(std::shared_ptr<Timeline> timeline, const RunFile& file) {
     if (timeline != run_.sharedTimeline()) run_.adopt(std::move(timeline), file);
+    playback_.rest();
 }
 
 void SandboxController::restoreScenario(const std::shared_ptr<Timeline>& timeline,

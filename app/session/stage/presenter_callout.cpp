@@ -76,7 +76,8 @@ void Presenter::toggleWhy() {
     const CueKey key(shown->branch, shown->step, shown->sentence);
     whyOpenAt_ = isWhyOpen() ? std::nullopt : std::optional(key);
     // Play would take the reason away before it has been read.
-    if (whyOpenAt_) simulation_.playback.rest();
+    Playback& playback = simulation_.playback;
+    if (whyOpenAt_ && playback.mode() != Playback::Mode::paused) playback.rest();
     changed.notify();
 }
 
