@@ -87,7 +87,7 @@ TEST_F(Callout, AnActionInAResumedRunGetsAnAnswer) {
     playback.pause();
     simulation.sandbox.resume(simulation.run.sharedTimeline(), {});
     ASSERT_EQ(simulation.sandbox.act("command S1 x=1"), "");
-    EXPECT_EQ(playback.mode(), Playback::Mode::advancing);
+    EXPECT_EQ(playback.mode(), session::Playback::Mode::advancing);
 }
 
 TEST_F(Callout, WhyAddsTheReasonUntilTheNextCue) {
