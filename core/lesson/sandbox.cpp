@@ -174,6 +174,7 @@ std::vector<Sandbox::Example> readScenarios(Fields& file, Faults& faults) {
             {one.textIfAny("chart"), one.placeOf("chart")},
             one.textIfAny("id")};
         readScreen(scenario, one, faults);
+        scenario.leadsToCourse = one.yesNo("leads-to-course");
         const std::string& id = scenario.id;
         if (!id.empty() && !(isLinkId(id) && ids.insert(id).second)) {
             faults.add(one.placeOf("id"),

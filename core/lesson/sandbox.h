@@ -51,6 +51,7 @@ struct Sandbox {
         std::vector<Reference> settings = {};
         std::vector<Reference> panels = {};
         std::vector<Reference> rules = {};  // by title
+        bool leadsToCourse = false;         // instead of the next scenario
     };
     // A state that the topic teaches, such as a split vote. Its conditions
     // and templates can name the fields of the event that begins it.

@@ -125,6 +125,7 @@ scenarios:
       note "A and C now share the traffic, and no more requests fail. The checks continue, so B can return." at B try "restart B" "restart B" why "This works only because A and C have enough spare capacity for B's share."
   - name: Power of two choices
     id: power-of-two-choices
+    leads-to-course: yes
     description: Random picks leave some servers idle and others with long queues. Comparing just two servers evens them out.
     chart: active
     actions: [request, slow, crash]

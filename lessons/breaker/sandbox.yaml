@@ -2,6 +2,7 @@
 scenarios:
   - name: Surviving an outage
     id: surviving-an-outage
+    leads-to-course: yes
     description: A hanging service takes a whole shop down with it, until a circuit breaker stops the calls.
     chart: threads
     actions: [fail, reset]

@@ -164,6 +164,7 @@ scenarios:
       note "When P1 retries, the promises report Bob, so it proposes Bob too. The duel cost time, but never safety." at P1 try "propose Cy" "propose P2 Cy" why "Agreement never depends on timing. Only progress does."
   - name: Why promises go to disk
     id: promises-on-disk
+    leads-to-course: yes
     description: An acceptor restarts and forgets its promise, so two values are chosen. Stable storage prevents that.
     actions: [propose, crash, partition]
     settings: [proposers, acceptors, backoff]

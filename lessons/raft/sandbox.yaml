@@ -91,6 +91,7 @@ scenarios:
       note "S2 wins. **Randomized timeouts** do not prevent ties, but they make a second tie unlikely." at S2 try "crash this leader too" "crash S2" why "The range of timeouts is much longer than a message takes, so one candidate usually gets a head start."
   - name: A stale candidate
     id: a-stale-candidate
+    leads-to-course: yes
     description: A server that missed a committed write asks for votes, and the servers that store the write refuse.
     actions: [request, crash, timeout]
     settings: [servers, election-timeout, loss]

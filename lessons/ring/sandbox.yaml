@@ -55,6 +55,7 @@ scenarios:
       note "But now D has seven keys, and C one. A few random positions divide a ring unevenly." at "point/D/0" hide database try "restore B" "add B" why "Hashing does not space the servers equally, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
   - name: Virtual nodes
     id: virtual-nodes
+    leads-to-course: yes
     description: Each server gets many points on the ring, so the load evens out and a lost server's keys scatter.
     actions: [add, remove, trace]
     settings: [vnodes, keys, scheme]

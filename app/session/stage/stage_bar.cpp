@@ -31,17 +31,17 @@ std::vector<Cue> cuesInProgress(const Simulation& simulation) {
     return {found.begin(), found.end()};
 }
 
-// On a scenario's last sentence, the index of the one that follows. After the last one, that is the
-// number of scenarios, and Next opens the topic's course, except on a projector.
+// On a scenario's last sentence, the index of the one that follows. If the topic's course
+// follows, that is the number of scenarios. A projector does not open the course.
 std::optional<std::size_t> followingScenario(const Simulation& simulation) {
     const Cue* cue = simulation.playback.cue();
     const std::optional<std::size_t> index = simulation.sandbox.scenario();
     const bool isAtEnd = cue && cue->source == Cue::Source::note &&
                          cue->noteIndex + 1 == simulation.run.cues().notes().size();
     if (!isAtEnd || !index || !simulation.sandbox.followsScenario()) return std::nullopt;
-    const bool isLast = *index + 1 == simulation.sandbox.content().scenarios.size();
-    if (isLast && !simulation.presenter.hasLinks) return std::nullopt;
-    return *index + 1;
+    const auto& scenarios = simulation.sandbox.content().scenarios;
+    if (*index + 1 < scenarios.size() && !scenarios[*index].leadsToCourse) return *index + 1;
+    return simulation.presenter.hasLinks ? std::optional(scenarios.size()) : std::nullopt;
 }
 
 }  // namespace
