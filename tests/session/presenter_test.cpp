@@ -86,7 +86,7 @@ TEST_F(Callout, AnActionInAResumedRunGetsAnAnswer) {
     openScenario();
     playback.pause();
     simulation.sandbox.resume(simulation.run.sharedTimeline(), {});
-    ASSERT_EQ(simulation.sandbox.act("command S1 x=1"), "");
+    ASSERT_EQ(simulation.sandbox.act("crash S2"), "");
     EXPECT_EQ(playback.mode(), session::Playback::Mode::advancing);
 }
 
