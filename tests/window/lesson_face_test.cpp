@@ -190,7 +190,7 @@ TEST_F(LessonFace, ALinkToARuleShowsItBelowTheText) {
 
 TEST_F(LessonFace, WhatATaskAsksForIsAtHand) {
     learn(u"raft/election"_s);
-    turnToGoal(u"Running an election yourself"_s);
+    turnToGoal(u"Counting votes"_s);
     window::TaskBar& bar = workspace().taskBar();
     ASSERT_TRUE(bar.isVisible());
     QPushButton* timeout = bar.button(timeoutLabel());

@@ -147,7 +147,7 @@ TEST_P(InARoom, ALessonIsWholeAndItsPictureToo) {
     expectWhole("picture");
     EXPECT_TRUE(isInSight(*workspace().lessonBar().stepButton()));
     EXPECT_GE(workspace().stage().height(), window->height() / 4);
-    openPageTitled(window->lessonPanel(), "Running an election yourself");
+    openPageTitled(window->lessonPanel(), "Too many crashes");
     readToTask(window->lessonPanel().page());
     expectWhole("goal");
 }
