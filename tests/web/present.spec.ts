@@ -7,6 +7,8 @@ import { button, expect, expectAccessible, reducedMotion, test } from './support
 import { player } from './support/programs';
 
 const LECTURE = '#/present/raft/lecture';
+// No server leads yet, so an election follows.
+const BEFORE_ELECTION = '#/present/raft/full-lecture?slide=4';
 
 const position = (page: Page) => page.locator('.slide-position');
 const slideText = (page: Page) => page.locator('.present-body .slide-text, .presenter .slide-text');
@@ -352,7 +354,7 @@ test.describe('tools', () => {
     test.use({ ...reducedMotion, permissions: ['clipboard-read', 'clipboard-write'] });
 
     test('the audience predicts the next event', async ({ page }) => {
-        await open(page, `${LECTURE}?slide=1`);
+        await open(page, BEFORE_ELECTION);
         const written = await textOf(page);
         const presenter = await openPresenter(page);
         const card = page.getByRole('region', { name: 'Prediction' });
@@ -386,7 +388,7 @@ test.describe('tools', () => {
     });
 
     test('a clicker steps through a "what if", and back to the slide', async ({ page }) => {
-        await open(page, `${LECTURE}?slide=1`);
+        await open(page, BEFORE_ELECTION);
         const written = await textOf(page);
         await page.keyboard.press('Control+2');
         await page
@@ -396,7 +398,7 @@ test.describe('tools', () => {
             .click();
         await page.keyboard.press('PageDown');
         await expect(slideText(page)).not.toContainText('S2 crashes');
-        await expect(position(page)).toContainText('1 of');
+        await expect(position(page)).toContainText('4 of');
         await page.keyboard.press('PageUp');
         await expect(slideText(page)).toContainText('S2 crashes');
         await page.keyboard.press('PageUp');
@@ -418,7 +420,7 @@ test.describe('tools', () => {
         await page.mouse.move(x, y);
         await expect(page.locator('.rings circle')).toBeVisible();
         await page.keyboard.press('x');
-        await expect(slideText(page)).toContainText(/partitioned|splits/);
+        await expect(slideText(page)).toContainText(/partitioned|can still reach a majority/);
         await page.keyboard.press('PageUp');
         await expect.poll(width).toBe(fitted);
     });
@@ -492,7 +494,7 @@ test.describe('on a touch screen', () => {
         await tapTool('What if');
         await expect(page.locator('.what-if-panel')).toBeVisible();
         await swipeBelowServer();
-        await expect(slideText(page)).toContainText(/partitioned|splits/);
+        await expect(slideText(page)).toContainText(/partitioned|cut off from a majority/);
         await tapTool('Return to the slide');
         await tapTool('Pen');
         await swipeBelowServer();

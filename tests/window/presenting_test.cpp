@@ -64,15 +64,15 @@ protected:
 TEST_F(Presenting, PageDownGoesFromStopToStop) {
     give("raft/lecture");
     EXPECT_TRUE(wall().isFullScreen());
-    EXPECT_THAT(words(), HasSubstr("Five servers store a product's price."));
+    EXPECT_THAT(words(), HasSubstr("Five servers keep the same log of writes"));
     press(Qt::Key_PageDown);
-    EXPECT_THAT(words(), HasSubstr("S3's election timeout will expire first."));
+    EXPECT_THAT(words(), HasSubstr("S4 will time out first"));
     press(Qt::Key_PageDown);
-    EXPECT_THAT(words(), HasSubstr("How many votes should S3 need"));
+    EXPECT_THAT(words(), HasSubstr("How many votes should S4 need"));
     EXPECT_THAT(words(), HasSubstr("C Three of five"));
     press(Qt::Key_PageDown);
     EXPECT_EQ(player().stop()->kind, lesson::Stop::Kind::answer);
-    EXPECT_THAT(words(), HasSubstr("S3 wins with a majority."));
+    EXPECT_THAT(words(), HasSubstr("S4 wins with a majority."));
     press(Qt::Key_PageUp);
     EXPECT_EQ(words().find("wins with a majority"), std::string::npos) << "it is a question again";
     while (player().next())
@@ -255,7 +255,7 @@ TEST_F(Presenting, ASettingChangesOnlyTheWhatIf) {
     press(Qt::Key_PageUp);
     EXPECT_FALSE(panel->isVisible());
     EXPECT_EQ(findMark(wall().slideFigure(), "server/S6"), nullptr);
-    EXPECT_THAT(words(), HasSubstr("Five servers store"));
+    EXPECT_THAT(words(), HasSubstr("Five servers keep"));
 }
 
 TEST_F(Presenting, ToolsLeaveTheDiagramAloneAndTheSlideCanBeCopied) {
