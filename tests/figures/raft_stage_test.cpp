@@ -87,6 +87,15 @@ TEST(RaftStage, EveryHeartbeatIsSeenToDieAtACut) {
     }
 }
 
+TEST(RaftStage, ANewEntryDoesNotMoveThePartitionLine) {
+    const std::string script = electedS1 + "partition S1 | S2 S3 S4 S5\n";
+    const std::string writes = "request S1 x=1\nrequest S1 x=2\nsettle";
+    for (const drawing::Size size : {laptopStage, phoneStage}) {
+        EXPECT_EQ(boundsOf(raftStage(script, size).mark("partition/1")),
+                  boundsOf(raftStage(script + writes, size).mark("partition/1")));
+    }
+}
+
 TEST(RaftStage, ACommitIsCountedInTheConfigurationThatDecidedIt) {
     const ScriptedPicture picture = raftStage(
         "topic raft\nnoop on\ncatch-up off\ntimeout S1\nrun until S1.role = leader\nadd S6\n"

@@ -4,6 +4,7 @@
 #include "figures/kit/add_button.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/hiding.h"
+#include "figures/kit/partition_line.h"
 
 #include <algorithm>
 #include <utility>
@@ -123,7 +124,9 @@ public:
         hideTraffic(traffic, view.edits.get());
         graph_.hidesIdleLinks = true;
         graph_.pointed = pointedItems(view);
-        // Messages and the partition keep off the chips, so those are measured first.
+        // The partition avoids all the space reserved for chips, so a new entry does not move it.
+        graph_.borders = partitionBorders(graph_);
+        // Messages keep off the chips, so those are measured first.
         Figure extras;
         for (std::size_t i = 0; isLarge_ && i < graph_.nodes.size(); ++i) {
             NodeGraph::Node& node = graph_.nodes[i];
