@@ -16,12 +16,12 @@ scenarios:
       request S1 x=1
       run 6 ms
       expect leaders = S1 and count(S*.terms = none) = 4
-      note "Five servers keep the same **log** of writes, so that it survives crashes. One **leader** decides the order." at S1 hide term tally why "If every server applies the same writes in the same order, any of them can take over."
+      note "Five servers keep the same **log** of writes, to survive crashes. One **leader** decides the order. Here it copies a client's write, x=1." at S1 hide term tally why "If every server applies the same writes in the same order, any of them can take over."
       run until same(S*.commit) and S1.commit = 1
       settle
       run until messages != none
       run 6 ms
-      note "This ring is an **election timer**. The leader's **heartbeats** refill it. Now click the leader to crash it." at S2 while "leaders = S1" offer "Crash the leader" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
+      note "Each follower's ring is an **election timer**, which the leader's **heartbeats** keep refilling. Now click S1 to crash it." at S1 while "leaders = S1" offer "Crash the leader" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
       run 76 ms
       crash S1
       run 122 ms
@@ -30,32 +30,39 @@ scenarios:
       run until count(S*.role = candidate) = 1
       run 6 ms
       expect S4.role = candidate and S4.term = 2
-      note "S4 starts a new **term**, number 2, and asks the others to elect it for that term." at S4 show term tally why "Terms only increase, so a server can always tell which of two leaders is newer."
+      note "S4's timer runs out, so it starts a new **term**, a numbered election round. It votes for itself, and asks for votes." at S4 show term tally why "Terms only increase, so a server can always tell which of two leaders is newer."
       run until count(S*.voted = S4) = 4
       run 3 ms
       expect leaders = none
-      note "Each server votes once per term, and only if the candidate's log is at least as up to date as its own." at S3 why "A candidate with an older log could erase a write that clients already rely on."
+      note "Each server votes once per term. It would refuse a candidate whose log is behind its own, but S4 has x=1 too." at S3 why "A candidate with an older log could erase a write that clients already rely on."
       run until leaders != none
       expect leaders = S4 and S4.term = 2
-      note "Three of five is a **majority**, so S4 wins. No rival can also get three votes." at S4 offer "Cut S4 off" why "Any two majorities share a server, and that server votes only once in a term."
+      note "Three of five is a **majority**, so S4 wins. That leaves at most two votes for any rival." at S4 offer "Cut S4 off" why "Any two majorities share a server, and that server votes only once in a term."
       settle
       partition S4 | S1 S2 S3 S5
       run until messages != none
       run 16 ms
-      note "S4 keeps sending heartbeats, but they never get past the cut. To the others, it looks like a crash." at S4 why "S4 hears nothing either, so it cannot learn what the others decide."
+      note "A network **partition** cuts S4 off. Its heartbeats are lost, so to the others it looks like another crash." at S4 why "S4 hears nothing either, so it cannot learn what the others decide."
       run until count(S*.role = leader) = 2
-      run 6 ms
+      settle
       expect S2.role = leader and S2.term = 3 and S4.role = leader
-      note "The other three elect S2 in term 3. But S4 still thinks that it leads!" at S2 offer "Write to both" why "Three of five is still a majority, so the election does not need S4."
+      note "The other three elect S2 in term 3. But S4 still thinks that it leads! Could they accept conflicting writes?" at S2 offer "Write to both" why "Three of five is still a majority, so the election does not need S4."
       request S4 x=2
       request S2 x=3
-      run until S2.commit = 2
+      run 5 ms
+      expect S4.commit = 1 and S2.commit = 1
+      note "Each leader gets a write, drawn hollow for now. A write is **committed** only once a majority stores it." at S2 why "A leader confirms a write to its client only after committing it."
+      run until count(S*.commit = 2) = 3
+      settle
       expect S4.commit = 1
-      note "Both get a write. Only a write that a majority stores is **committed**, so x=2 is never confirmed." at S4 offer "Reconnect" why "S4 can reach only itself, and one copy is not a majority of five."
+      note "Three servers store x=3, so it is committed and turns solid. S4 is alone, so it can never commit x=2." at S4 offer "Reconnect" why "Every later leader needs a vote from one of the three servers that store x=3, so that write cannot be lost."
       heal
       run until S4.log = S2.log
       expect S4.role = follower and S4.term = 3
-      note "Reconnected, S4 sees a higher term and steps down. Its unconfirmed write is replaced." at S4 try "make a tied vote" "timeout S3" "timeout S5" why "No client was told that x=2 succeeded, so no confirmed write is lost."
+      note "S4 hears of term 3, which beats its term 2, and steps down. The committed x=3 replaces its uncommitted x=2." at S4 why "No client was told that x=2 succeeded, so no confirmed write is lost."
+      settle
+      expect count(S*.commit = 2) = 4
+      note "No committed write was lost. Raft works while a majority can communicate. What if only two servers are left?" at S2 try "crash two, then write" "crash S3" "crash S5" "request S2 x=4" why "Any two majorities overlap, so every new leader has all the committed writes."
   - name: Split vote
     id: split-vote
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
@@ -604,6 +611,8 @@ events:
     tell: always
     say: ["{all} store entries from {leader}, and send acknowledgments.", "{server} stores {leader}'s entries up to index {index}, and sends an acknowledgment."]
     why: The leader counts the acknowledgments to find out when a majority has an entry.
+  - {event: raft.replicated, say: "{server} has received {follower}'s acknowledgment, so it knows that {follower} stores its entries up to index {index}."}
+  - {event: raft.reply_heard, say: "{server} has received a reply from {follower}, which acknowledges no new entries."}
   - {event: network.healed, at: ["{from}", S1]}
   - event: raft.append_refused
     cases:
