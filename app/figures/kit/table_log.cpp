@@ -188,8 +188,8 @@ void addEntryShape(Mark& mark, const LogEntry& entry, const Rect& rect, double t
         addPlainText(mark, entry, rect, textSize);
     } else {
         const Dash dash = entry.isPending ? Dash::dashed : Dash::solid;
-        mark.add("cell", Box{rect, 5}, outlined(entry.ink.soft(), entry.ink, 1.5, dash)).reveals =
-            fact;
+        const Ink fill = entry.isPending ? Ink::panel : entry.ink.soft();
+        mark.add("cell", Box{rect, 5}, outlined(fill, entry.ink, 1.5, dash)).reveals = fact;
         if (!entry.pendingReveals.empty())
             mark.add("blank", Box{rect, 5}, filled(entry.ink.soft())).standsInFor = fact;
         addEntryText(mark, entry, rect, textSize);

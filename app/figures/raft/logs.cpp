@@ -265,7 +265,14 @@ Table logTable(const Scene& scene, bool showsCommands) {
         hasPending = hasPending || last > server.commitIndex;
     }
     if (hasCommitted) table.legend.push_back(cellLegend("known committed", Dash::solid));
-    if (hasPending) table.legend.push_back(cellLegend("not known", Dash::dashed));
+    if (hasPending) {
+        LegendItem pending = cellLegend("not known", Dash::dashed);
+        pending.icon = [dashed = pending.icon](Mark& mark) {
+            dashed(mark);
+            mark.get("cell").style.fill = Ink::panel;
+        };
+        table.legend.push_back(std::move(pending));
+    }
     return table;
 }
 
