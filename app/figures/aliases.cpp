@@ -156,6 +156,7 @@ constexpr ItemAlias mergers[] = {
     {"point-name/*", {"point/$1/*", "server/$1", "ring"}},
     {"stored/*", {"key-dot/$1", "ring", "shares"}},
     {"key/*/leader", {"key/$1"}},
+    {"counts/all/keys", {"scheme"}},
 
     // scale
     {"job/*", {"queue/tray/more", "queue/*/more", "done"}},

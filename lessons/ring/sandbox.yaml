@@ -4,7 +4,7 @@ scenarios:
     id: a-server-joins
     description: A cache gets a fourth server, first with mod N and then with a hash ring. Count the reads that reach the database.
     chart: moved
-    actions: [{verb: add, label: Add, quick: yes}, {verb: remove, label: Remove, quick: yes}, {verb: trace, label: Look up, quick: yes, rotate: yes}]
+    actions: [add, remove, trace]
     settings: [scheme, keys]
     panels: [cluster]
     rules: [Look up a key, A server joins, A server leaves, After any change]
@@ -22,37 +22,36 @@ scenarios:
       note "Three cache servers share twelve keys. Each key is **hashed** to a number. That number mod 3 picks its server." at formula hide database tally comparison slider offer "Add a server" why "Mod 3 is the remainder after dividing by 3, so it is always 0, 1 or 2: one value for each server."
       add D
       expect moved = 9 and uncached = 9 and owner.ann = A
-      note "Add server D, and mod 3 becomes mod 4. Most keys move." at tally show tally offer "Read" why "A key stays only if its hash has the same remainder for both 3 and 4. On average, one key in four does."
+      note "Add server D, and mod 3 becomes mod 4. Now ann maps to server A." at formula why "The hash is still 40. It leaves a remainder of 1 when divided by 3, but 0 when divided by 4."
+      note "The nine dashed keys now map to a different server, but their cached data stays behind." at tally show tally hide hashes offer "Read every key" why "A key stays only if its hash has the same remainder for both 3 and 4. On average, one key in four does."
       read-all
       expect misses = 9 and uncached = 0
-      note "Each moved key is a **cache miss**, so nine of twelve reads hit the database. That surge can overload it." at database show database why "The database is sized for the few reads that normally miss, not for three quarters of all keys at once."
+      note "Reading a moved key is a **cache miss**. Nine of twelve reads go to the slow database, and that surge can overload it." at database show database why "The database is sized for the few reads that normally miss, not for three quarters of all keys at once."
       go 0
       branch "Hash ring"
       scheme ring
       expect servers = A B C and uncached = 0
-      note "Instead, bend the numbers 0 to 99 into a **ring**, and hash the servers' names onto it too." at "point/B/0" over hide owners bins database tally why "A position depends only on a name, never on how many servers there are."
-      lookup lu
-      expect owner.lu = A
-      note "A key belongs to the next server clockwise. From lu at 96, that wraps around to server A." at "key/lu" show owners bins why "Each server owns the arc that ends at its position, so every key has exactly one owner."
+      note "Instead, bend the hashes 0 to 99 into a **ring**. Hash the servers' names onto it too: B lands at 61." at "point/B/0" over show hashes hide owners bins database tally why "A position depends only on a name, never on how many servers there are."
       lookup hal
       expect owner.hal = C
-      note "Any client with the list of servers computes the same owner: for hal, server C. Nobody needs a directory of keys." at "key/hal" offer "Add a server" why "All clients use the same hash function, so they build the same ring as long as their lists agree."
+      note "A key belongs to the next server clockwise: hal goes to server C. Every client calculates this itself, without a directory." at "key/hal" show owners bins hide hashes why "All clients use the same hash function, so they build the same ring as long as their lists of servers agree."
+      lookup lu
+      expect owner.lu = A
+      note "After 99 comes 0, so lu wraps around to server A. Click any key to find its server." at zero offer "Add a server" why "Each server owns the arc that ends at its position, so every key has exactly one owner."
       add D
       expect moved.keys = hal ivy jo and keys.D = 3
-      note "Server D lands at 82. No other position changes, so only the three keys just before it move." at "point/D/0" why "Every other key still has the same next server clockwise."
+      note "Server D lands at 82 and takes only the three keys just before it. Drag D to take others." at "point/D/0" why "No other position changes, so every other key still has the same next server clockwise."
       expect moved = 3 and moved.mod = 0.75
-      note "That is **consistent hashing**. On average, adding the Nth server moves only 1/N of the keys." at tally show tally comparison hide bins offer "Read every key" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
+      note "That is **consistent hashing**. The Nth server takes about 1/N of the keys, so the 100th moves 1%, not 99%." at tally show tally comparison hide bins offer "Read every key" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
       read-all
       expect misses = 3
-      note "Only three miss. A 100th server moves about 1% of keys, or 99% with mod N." at database show bins database offer "Remove B" why "Adding the Nth server moves about 1/N of the keys on a ring. With mod N, that is the share that stays."
+      note "Only three reads reach the database, instead of nine. The other keys are still cached where they were." at database show bins database offer "Remove B" why "Those nine keys still map to the servers that already have their data."
       remove B
       expect moved.keys = ann ed flo gus and keys.D = 7 and uncached = 4
-      note "Remove server B, and only its own four keys move, to the next server clockwise." at "spot/B/0" hide tally database offer "Read every key" why "B's arc merges with the next one. No other key gets a new owner."
+      note "Remove server B, and only its own four keys move, to the next server clockwise." at "spot/B/0" hide tally database offer "Read every key" why "B's arc merges with the next one. A cache holds only copies, so losing a server costs some misses, but no data."
       read-all
-      expect misses = 4 and uncached = 0
-      note "B's cache is gone, so server D fetches those four keys from the database. The others still hit." at database show database why "A cache holds only copies. Losing a server costs some misses, but no data."
-      expect keys.D = 7 and keys.C = 1
-      note "But now D has seven keys, and C one. A few random positions divide a ring unevenly." at "point/D/0" hide database try "restore B" "add B" why "Hashing does not space the servers equally, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
+      expect misses = 4 and uncached = 0 and keys.D = 7 and keys.C = 1
+      note "Server D refetches those keys, and now holds seven. C holds one, which is unbalanced." at "point/D/0" show database try "more positions each" "vnodes 8" why "A few random positions divide a ring unevenly, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
   - name: Virtual nodes
     id: virtual-nodes
     leads-to-course: yes
@@ -117,7 +116,7 @@ scenarios:
     chart: moved
     actions: [add, remove, trace]
     settings: [scheme, servers, keys]
-    panels: [ring]
+    panels: [cluster]
     rules: [Look up a key, A server joins, A server leaves, After any change]
     script: |
       topic ring
@@ -125,7 +124,7 @@ scenarios:
       scheme mod
       hash number
       keys 12
-      note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at c why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
+      note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at formula why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
       lookup k5
       expect owner.k5 = c
       note "For k5, 5 mod 3 = 2. Counting from 0, that is server c." at "key/k5" offer "Add a server" why "Every client numbers the servers in the same order, so all of them get the same answer."

@@ -440,6 +440,9 @@ TEST(RingCluster, AMovedKeyIsAnOutlineUntilItIsRead) {
     EXPECT_TRUE(read.says("9 misses", "database"));
     EXPECT_EQ(countOf(read.figure, "misses/"), 4U);
     EXPECT_FALSE(isOutline(read, "key/k3"));
+    EXPECT_TRUE(read.says("3 hits", "database"));
+    EXPECT_EQ(read.mark("key/k3").find("body")->style.stroke, drawing::Ink::no);
+    EXPECT_NE(read.mark("key/k1").find("body")->style.stroke, drawing::Ink::no);
 }
 
 TEST(RingCluster, ComparesAChangeWithModNUnlessThatIsHidden) {

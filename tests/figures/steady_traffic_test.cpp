@@ -59,19 +59,19 @@ TEST(SteadyTraffic, AThreeDigitNumberStaysOnItsWorker) {
     EXPECT_TRUE(slowServerAfter(45).says("\n286\n", "request/286"));
 }
 
-TEST(SteadyTraffic, UnderModNEachKeyHasItsOwnColumnAndTheCountsAddUp) {
+TEST(SteadyTraffic, UnderModNEachKeyIsInItsBinAndTheCountsAddUp) {
     const std::string start = "topic ring\nservers a b c\nscheme mod\nhash number\nkeys 12\n";
     const ScriptedPicture after(start + "add d\n");
-    std::set<double> columns;
+    std::set<std::pair<double, double>> places;
     for (int key = 1; key <= 12; ++key) {
         const Point place = after.mark("key/k" + std::to_string(key)).place;
-        columns.insert(place.x);
-        EXPECT_NEAR(place.y, after.mark(std::string("server/") + "abcd"[key % 4]).place.y, 1e-6);
+        places.emplace(place.x, place.y);
+        EXPECT_TRUE(contains(boundsOf(after.mark(std::string("box/") + "abcd"[key % 4])), place));
     }
-    EXPECT_EQ(columns.size(), 12U);
-    EXPECT_TRUE(after.says("3 stay + 9 move = 12 keys"));
-    EXPECT_TRUE(after.says("4\n−3\n+2\n3\n", "counts/a"));
-    EXPECT_TRUE(after.says("0\n0\n+3\n3\n", "counts/d"));
+    EXPECT_EQ(places.size(), 12U);
+    EXPECT_TRUE(after.says("9 of 12", "scheme"));
+    EXPECT_TRUE(after.says("4 → 3", "server/a"));
+    EXPECT_TRUE(after.says("0 → 3", "server/d"));
 }
 
 TEST(SteadyTraffic, APickIsListedOnceItsRequestHasLeftTheBalancer) {

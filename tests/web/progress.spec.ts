@@ -108,7 +108,7 @@ test('a goal is reached with its controls, and appears in the saved report', asy
     ]);
     const report = readFileSync(await download.path(), 'utf8');
     expect(report).toContain('- Name: A \\*student\\*');
-    expect(report).toContain('1 of 2 goals reached.');
+    expect(report).toContain('1 of 3 goals reached.');
 });
 
 test('a reload and the Back button keep the explanation and the work on a goal', async ({

@@ -7,7 +7,6 @@
 #include "figures/kit/graph.h"
 #include "figures/kit/token_flow.h"
 #include "figures/ring/bin_levels.h"
-#include "figures/ring/key_columns.h"
 #include "figures/ring/scene.h"
 
 namespace lockstep::figures::ring {
@@ -52,25 +51,12 @@ public:
     }
 
     void draw() {
-        const double top = scene_.isPlain ? area_.y : addHeading();
-        if (!drawAsColumns(top)) drawAsBins(top);
+        addBins(scene_.isPlain ? area_.y : addHeading());
         if (scene_.view.controls && !hasCircle_) addGestures(figure_, scene_, {});
     }
 
 private:
-    bool drawAsColumns(double top) {
-        const double slots = 2 * (area_.center().x - left_) / pitch_;
-        const ServerRows rows{
-            {area_.x, top, area_.width, area_.bottom() - top}, slots, [&](std::size_t slot) {
-                return (xOf(slot) - left_) / (pitch_ * slots);
-            }};
-        if (kind_ != BinsKind::alone || !fitsKeyColumns(scene_, rows)) return false;
-        const Rect free = addKeyColumns(figure_, scene_, rows);
-        if (hasAddButton(scene_)) addBinButton(figure_, scene_, grown(free, -2));
-        return true;
-    }
-
-    void drawAsBins(double top) {
+    void addBins(double top) {
         layOutLabels();
         // The space for flights gives way if that lets the chips have names.
         const double most = fullest();
@@ -96,10 +82,7 @@ private:
             addServer(i);
         }
         if (scene_.isPlain || (scene_.view.needs.still && !cell_)) addAllBins();
-        const Rect next = rectOf(bins_.size());
-        if (hasAddButton(scene_))
-            addBinButton(figure_, scene_,
-                         scene_.isPlain ? around({next.center().x, names_.y}, {18, 18}) : next);
+        if (hasAddButton(scene_)) addBinButton(figure_, scene_, rectOf(bins_.size()));
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
         if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
@@ -269,7 +252,9 @@ private:
             return (bottom_ - top_) / std::ceil(fullest / columns);
         };
         for (const bool hasHashes : {true, false}) {
-            if (hasHashes && scene_.isPlain && hasCircle_) continue;  // the ring shows them
+            // A live ring shows the hashes itself.
+            if (hasHashes && (scene_.hides("hashes") || (hasCircle_ && !scene_.view.needs.still)))
+                continue;
             double width = 0;
             for (protocol::KeyIndex key = 0; key < scene_.keys().size(); ++key) {
                 const std::string name = scene_.keys().names.name(key);
@@ -327,9 +312,7 @@ private:
         Mark& mark = addMark(figure_, idOf("box", index), Role::note, Layer::links, {},
                              names_.texts[index] + '.');
         if (bin.index != protocol::noServer) mark.of = {"server", scene_.name(bin.server)};
-        const bool isFocus = bin.gained > 0 && bin.lost == 0 && !scene_.isRebalancing() && cell_;
-        mark.add("body", Box{grown(rect, 2), 6},
-                 filled(isFocus && !scene_.isPlain ? Ink::lit : Ink::panel));
+        mark.add("body", Box{grown(rect, 2), 6}, filled(Ink::panel));
         if (scene_.view.needs.blanks || (cell_ && !scene_.hidesOwners())) return;
         const double scale = barScale() / bin.servers;
         const auto [left, landed] = shareLeftAndLanded();

@@ -153,7 +153,6 @@ private:
             revealing("moved", counted(summary_.movedArcCount, "arc") + " moved to a new owner."));
         moved.lit = true;
         addPaths(moved, "", swept, [&](Symbol server) { return tint(scene_.ink(server), 0.7); });
-        if (!isFrame_ && !scene_.isPlain) addHandovers(figure_, scene_, *this, pin_ + disc_ + 7);
     }
 
     void addZero() {
@@ -162,7 +161,8 @@ private:
             .add("line", segment(at(0, -bandHalf_), at(0, bandHalf_ + 4)),
                  stroked(Ink::muted, 1.2));
         if (isFrame_) return addPosition(0);
-        const bool hasEnd = scene_.isPlain && showsPositions(scene_);
+        const bool hasEnd =
+            showsPositions(scene_) && !scene_.isSetUp && (scene_.isPlain || isNumbered(rule()));
         const std::string text = hasEnd ? std::to_string(rule().ringSize - 1) + " | 0" : "0";
         const Size box{hasEnd ? textWidth(text, size::small) + 2 : 9, 10};
         addMuted(addLabel("zero", Role::decoration, {box, 0, disc_ + 10}), "label", text, {});
@@ -308,8 +308,7 @@ private:
             mark.label("name", name, {0, -second / 2}, size::small, Weight::bold,
                        scene_.ink(point.server));
         if (!hasPosition) return;
-        Part& number = addMuted(mark, "position", position, {0, second / 2});
-        if (scene_.isPlain) number.style.fill = scene_.ink(point.server);
+        addMuted(mark, "position", position, {0, second / 2}).style.fill = scene_.ink(point.server);
     }
 
     void addKeys() {
@@ -371,7 +370,9 @@ private:
         if (scene_.keys().size() > maxNamedKeys && !isWanted) return;
         addPosition(positionOfKey(scene_.placement(), key));
         if (isFrame_) return addAnswer(key, owner, degrees, move != nullptr);
-        const std::string name = elided(keyCaption(scene_, key), 150, size::small, Weight::bold);
+        const bool hasHash = isLit || !scene_.hides("hashes");
+        const std::string name = elided(hasHash ? keyCaption(scene_, key) : scene_.label(key), 150,
+                                        size::small, Weight::bold);
         const double textSize = radius > 120 ? size::label : size::small;
         const Size box{textWidth(name, textSize, Weight::bold) + 2, textSize + 1};
         Mark& label =

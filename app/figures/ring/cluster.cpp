@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The sandbox's picture. On the left, how a key finds its server: the ring, or the arithmetic of
+// The whole cluster. On the left, how a key finds its server: the ring, or the arithmetic of
 // mod N. On the right, the servers' bins, the database behind them, and what the last change cost.
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "drawing/bounds.h"
 #include "figures/header_edits.h"
@@ -17,20 +18,30 @@ using protocol::ChangeKind;
 using protocol::Scheme;
 
 constexpr double minWidthForBoth = 470;
-constexpr double databaseRow = 50;
+constexpr double databaseRow = 56;
 constexpr double formulaRow = 44;
+constexpr double highlightPadding = 5;
 
-// "ann → 40 → 1 → B", from one end of the row to the other.
+// Keeps a highlight clear of the mark's text.
+void addPadding(Mark& mark) {
+    const Rect bounds = moved(boundsOf(mark), mark.place * -1);
+    mark.add("padding", Box{grown(bounds, highlightPadding), 8}, {});
+}
+
+// "ann → 40 → 1 → B", from one end of the row to the other. A second row branches off at the hash.
 void addFormula(Mark& mark, const Scene& scene, const std::string& key, const Rect& row,
                 std::size_t servers, Symbol owner) {
     const std::string id = std::to_string(mark.parts.size());
+    const bool isBranch = !mark.parts.empty();
     const double y = row.center().y + 6;
-    const double textSize = row.width < 300 ? size::heading : size::title;
+    const bool isRoomy =
+        row.width >= 300 && textWidth(scene.label(key), size::title, Weight::bold) <= row.width / 6;
+    const double textSize = isRoomy ? size::title : size::heading;
     const std::uint64_t hash = scene.keys().hashOf(key);
     std::string number = std::to_string(hash);
     if (number.size() > 4) number = "…" + number.substr(number.size() - 3);
-    const std::string name = elided(scene.label(key), row.width / 6, textSize, Weight::bold);
-    const std::string server = elided(scene.label(owner), 40, size::body, Weight::bold);
+    const std::string name = elided(scene.label(key), row.width / 4, textSize, Weight::bold);
+    const std::string server = elided(scene.label(owner), 56, size::body, Weight::bold);
     const std::string texts[] = {name, number, std::to_string(hash % servers)};
     const std::string steps[] = {"hash", "mod " + std::to_string(servers), ""};
     const double badge = std::max(26.0, textWidth(server, size::body, Weight::bold) + 10);
@@ -40,11 +51,22 @@ void addFormula(Mark& mark, const Scene& scene, const std::string& key, const Re
     double x = row.x;
     for (std::size_t i = 0; i < std::size(texts); ++i) {
         const std::string part = id + '/' + std::to_string(i);
-        mark.label("value" + part, texts[i], {x, y}, textSize, Weight::bold, Ink::text,
-                   Anchor::start);
-        x += textWidth(texts[i], textSize, Weight::bold);
+        const double width = textWidth(texts[i], textSize, Weight::bold);
+        const double start = std::exchange(x, x + width);
         const double end = x + arrows * (steps[i].empty() ? 0.24 : 0.38);
-        mark.add("line" + part, segment({x + 8, y}, {end - 12, y}), stroked(Ink::muted, 1.5));
+        if (isBranch && i == 0) {
+            x = end;
+            continue;
+        }
+        Path line;
+        if (isBranch && i == 1) {
+            line.moveTo({start + width / 2, y - formulaRow + 14}).lineTo({start + width / 2, y});
+        } else {
+            mark.label("value" + part, texts[i], {start, y}, textSize, Weight::bold, Ink::text,
+                       Anchor::start);
+            line.moveTo({x + 8, y});
+        }
+        mark.add("line" + part, line.lineTo({end - 12, y}), stroked(Ink::muted, 1.5));
         mark.add("head" + part, arrowHead({end - 12, y}, {1, 0}, 8, 8), filled(Ink::muted));
         if (!steps[i].empty())
             mark.label("step" + part, steps[i], {(x + end) / 2, y - 14}, size::label,
@@ -67,16 +89,31 @@ void addRemainder(Figure& figure, const Scene& scene, const Rect& area) {
     Rect row = around(area.center(), {std::min(area.width - 24, 330.0), formulaRow});
     Mark& mark =
         addMark(figure, "formula", Role::note, Layer::labels, {}, describeKey(scene, key, owner));
-    mark.reveals = ownerFact;
     const Summary& summary = *scene.summary;
     const auto index = scene.keys().names.find(key);
-    if (index && summary.oldModulus > 0 && area.height > 4 * formulaRow) {
+    if (index && summary.oldModulus > 0 && area.height > 2.5 * formulaRow) {
         const auto move = summary.moves.find(*index);
         addFormula(mark, scene, key, row, summary.oldModulus,
                    move == summary.moves.end() ? scene.symbol(owner) : move->second.from);
-        row.y += 1.4 * formulaRow;
+        row.y += formulaRow;
     }
     addFormula(mark, scene, key, row, scene.size(), scene.symbol(owner));
+    if (area.height > 2.5 * formulaRow) addPadding(mark);
+}
+
+// Continues the formula to the pointer above the bin that a lookup has found.
+void addWayToBin(Figure& figure, const Scene& scene) {
+    const Mark* formula = findMark(figure, "formula");
+    const Mark* lookup = findMark(figure, "lookup");
+    const Part* badge = formula ? formula->find("server0") : nullptr;
+    const Part* pointer = lookup ? lookup->find("pointer") : nullptr;
+    if (!badge || !pointer || scene.isRead) return;
+    const Point from{boundsOf(*badge).right(), boundsOf(*badge).center().y};
+    const Point to = boundsOf(*pointer).center();
+    if (to.y < from.y + 8) return;
+    Mark& mark = addMark(figure, {"formula", "way"}, Role::decoration, Layer::links);
+    mark.add("line", Path().moveTo(from).lineTo({to.x, from.y}).lineTo(to),
+             stroked(Ink::text, 1.5));
 }
 
 bool hasTally(const Scene& scene) {
@@ -132,7 +169,7 @@ void addMisses(Figure& figure, const Scene& scene, const Rect& database) {
         if (!bin || misses[i] == 0) continue;
         const Point from{boundsOf(*bin).center().x, boundsOf(*bin).y - 3};
         const double side = std::clamp((from.x - database.center().x) / 4, -36.0, 36.0);
-        const Point to{database.center().x + side, database.bottom() + 8};
+        const Point to{database.center().x + side, database.bottom() + 14};
         Mark& mark = addMark(figure, {"misses", i}, Role::decoration, Layer::table);
         mark.add("line", segment(from, to), stroked(Ink::no, 2));
         mark.add("head", arrowHead(to, unit(to - from), 10, 10), filled(Ink::no));
@@ -151,7 +188,8 @@ void addDatabase(Figure& figure, const Scene& scene, const Rect& area) {
     if (!scene.world.dials.hasDatabase || (scene.hides("database") && !isBeingRead)) return;
     const std::size_t misses = scene.isRead ? scene.world.caches.missed.size() : 0;
     const bool hasArrived = scene.step.age >= 0.5;
-    const Ink ink = misses > 0 && hasArrived ? Ink::no : Ink::muted;
+    const bool isFlooded = hasArrived && 2 * misses > scene.keys().size();
+    const Ink ink = isFlooded ? Ink::no : Ink::muted;
     const Rect body = around({}, {88, 42});
     const Point center{area.center().x, area.y + body.height / 2};
     Mark& mark = addMark(figure, "database", Role::entry, Layer::nodes, center,
@@ -166,9 +204,17 @@ void addDatabase(Figure& figure, const Scene& scene, const Rect& area) {
     mark.add("body", outline.close(), outlined(Ink::panel, ink, 1.8));
     mark.add("lid", rim(Path().moveTo({body.x, top}), top, 8, body.x), stroked(ink, 1.2));
     mark.label("name", "Database", {0, 5}, size::label, Weight::semibold, Ink::text);
-    if (scene.isRead && hasArrived)
-        mark.label("misses", counted(misses, "miss", "misses"), {body.right() + 8, 0},
-                   area.width < 320 ? size::small : size::title, Weight::bold, ink, Anchor::start);
+    if (scene.isRead && hasArrived) {
+        const double textSize = area.width < 320 ? size::small : size::heading;
+        mark.label("misses", counted(misses, "miss", "misses"), {body.right() + 8, 0}, textSize,
+                   Weight::bold, misses > 0 ? Ink::no : Ink::muted, Anchor::start)
+            .reveals = "misses";
+        if (!scene.isLookup)
+            mark.label("hits", counted(scene.keys().size() - misses, "hit"), {body.x - 8, 0},
+                       textSize, Weight::bold, Ink::yes, Anchor::end)
+                .reveals = "misses";
+        addPadding(mark);
+    }
     if (scene.view.controls && scene.size() > 0)
         (*scene.view.controls)[mark.id] = {
             "Click to read every key.", Cursor::hand,
@@ -213,9 +259,15 @@ void drawCluster(Figure& figure, const Scene& scene, const Rect& area) {
         const double right = std::min(area.width - left, 460.0);
         const double x = area.center().x + (left - right) / 2;
         const double tally = area.height < 400 ? 62 : 80;
-        addRule(figure, scene, {x - left, area.y, left, area.height});
+        Rect rule{x - left, area.y, left, area.height};
+        // The formula is level with the space above the bins, so that it can lead into one.
+        if (!hasCircle(scene))
+            rule.height = std::min(area.height,
+                                   2 * (tally + (scene.world.dials.hasDatabase ? databaseRow : 0)));
+        addRule(figure, scene, rule);
         addTally(figure, scene, {x, area.y, right, 60});
-        return addServers(figure, scene, {x, area.y + tally, right, area.height - tally});
+        addServers(figure, scene, {x, area.y + tally, right, area.height - tally});
+        return addWayToBin(figure, scene);
     }
     // There is room only for the part that says the most about this step.
     if (scene.hides("bins") && hasTally(scene)) return addTally(figure, scene, area);
@@ -250,7 +302,9 @@ void addRingCenter(Figure& figure, const Scene& scene, const Rect& area) {
     if (area.width < 96 || !usesRing(dials.scheme) || !scene.placement().ring.sorted() ||
         hasFixedPoints)
         return addHeadline(figure, scene, area);
-    if (scene.hides("slider")) return;
+    // On a page, the lesson decides on the number of points.
+    const bool hasSlider = scene.view.needs.spareRoom;
+    if (scene.hides("slider") || (!hasSlider && dials.virtualNodes == 1)) return;
     SliderInput input{.stops = {}, .set = [](const std::string& value) {
                           return settingActionEdit(protocol::Topic::info(), "vnodes", value);
                       }};
@@ -263,6 +317,7 @@ void addRingCenter(Figure& figure, const Scene& scene, const Rect& area) {
     label.label("count", counted(dials.virtualNodes, "point"), {0, -20}, size::title, Weight::bold,
                 Ink::text);
     addMuted(label, "unit", "per server", {0, 0});
+    if (!hasSlider) return;
     addSlider(figure, scene.view.controls,
               {"vnodes", around(area.center() + Point{0, 20}, {area.width - 20, sliderHeight}),
                "Virtual nodes"},
@@ -273,10 +328,11 @@ Panel clusterPanel(const Scene& scene) {
     const auto draw = [scene](Figure& figure, const Rect& area) {
         drawCluster(figure, plainScene(scene), area);
     };
-    // The second placement is only for a stage that is too low for the first.
+    // The first placement is only for a stage that is too low for the second. Its square shape
+    // puts the callout beside the diagram, which then keeps the stage's full height.
     return {.name = "cluster",
-            .placements = {{Dock::center, {280, 310}, {560, 420}},
-                           {Dock::center, {280, 250}, {1200, 900}}},
+            .placements = {{Dock::center, {280, 250}, {900, 900}},
+                           {Dock::center, {280, 310}, {560, 420}}},
             .draw = draw,
             .kind = PanelKind::extra,
             .drawAlone = [draw](Figure& figure, const Rect& area) {

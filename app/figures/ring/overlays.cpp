@@ -80,24 +80,6 @@ void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double ou
     }
 }
 
-// Once an arc has changed hands, an arrow shows the way of its keys: clockwise to the new owner.
-void addHandovers(Figure& figure, const Scene& scene, const RingFace& face, double out) {
-    const Summary& summary = *scene.summary;
-    const double progress = scene.progress(scene.timing.sweep.then(0.4));
-    for (std::size_t i = 0; summary.movedArcs.size() <= 4 && i < summary.movedArcs.size(); ++i) {
-        const Summary::Stretch& arc = summary.movedArcs[i];
-        double beyond = 360;
-        for (const Summary::Point& point : summary.points)
-            if (point.to && point.server == arc.owner)
-                beyond = std::min(beyond, std::fmod(*point.to - arc.to + 721, 360) - 1);
-        const double sweep = std::min(355.0, arc.to - arc.from + beyond) * progress;
-        if (beyond == 360 || sweep < face.degreesFor(14)) continue;
-        Mark& mark = addMark(figure, {"sweep", i}, Role::decoration, Layer::links);
-        if (scene.hidesOwners()) mark.reveals = ownerFact;
-        face.addArrow(mark, arc.from, sweep, out, stroked(scene.ink(arc.owner), 2.2), 10);
-    }
-}
-
 void addHistogram(Figure& figure, const Scene& scene, const RingFace& face) {
     const double most = *std::max_element(scene.summary->all.begin(), scene.summary->all.end());
     const double step = 360 / static_cast<double>(scene.summary->all.size());
@@ -132,7 +114,8 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
     constexpr std::size_t dots = 14;
     if (scene.progress(scene.timing.sweep) < 1) return;
     // At rest, many arrows are only a tangle.
-    if (scene.isPlain && !scene.isRebalancing() && summary.flows.size() > 4) return;
+    const bool isLiveMod = summary.oldModulus > 0 && !scene.view.needs.still;
+    if ((scene.isPlain || isLiveMod) && !scene.isRebalancing() && summary.flows.size() > 4) return;
     const std::size_t count = std::min(summary.flows.size(), maxFlows);
     const double slots = std::max(2.0, static_cast<double>(summary.bins.size())) - 1;
     // The arrows follow ownership, which can pass to a server that already has a replica.

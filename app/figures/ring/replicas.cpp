@@ -103,13 +103,13 @@ bool isUncached(const Scene& scene, protocol::KeyIndex key) {
             std::ranges::binary_search(caches.missed, key));
 }
 
-void outlineUncached(Figure& figure, const std::vector<ItemId>& chips) {
+void restyleChips(Figure& figure, const std::vector<ItemId>& chips, const char* remark,
+                  const std::function<Style(Ink)>& styleOf) {
     for (Mark& mark : figure.marks) {
         if (std::ranges::count(chips, mark.id) == 0) continue;
-        mark.description += revealing(ownerFact, " It is not cached there yet.");
+        mark.description += revealing(ownerFact, remark);
         for (Part& part : mark.parts) {
-            if (part.key == "body")
-                part.style = outlined(Ink::lit, part.style.stroke.ink, 1.4, Dash::dashed);
+            if (part.key == "body") part.style = styleOf(part.style.stroke.ink);
             if (part.key == "text") part.style.fill = Ink::text;
         }
     }
@@ -182,6 +182,7 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
     const std::vector<protocol::Stop> holders = scene.holders();
     const std::string wanted = scene.name(scene.world.lookedUp);
     std::vector<ItemId> uncached;
+    std::vector<ItemId> missed;
     for (const Replica& replica : scene.summary->replicas) {
         const std::string key = scene.keys().names.name(replica.key);
         const Symbol server = replica.to == Symbol::none ? replica.from : replica.to;
@@ -192,12 +193,13 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
                                      : isFound || replica.changes();
         const bool isFetched =
             scene.isRead && std::ranges::binary_search(scene.world.caches.missed, replica.key);
-        if (replica.isOwner && (look.isLit || isFound || isFetched))
-            look.fill = TokenLook::Fill::solid;
+        if (replica.isOwner && (look.isLit || isFound)) look.fill = TokenLook::Fill::solid;
         if (replica.isOwner && isUncached(scene, replica.key)) {
             look.fill = TokenLook::Fill::hollow;
             if (!replica.changes() || phaseOf(scene, replica).progress(scene.step.age) == 1)
                 uncached.push_back(look.id);
+        } else if (replica.isOwner && isFetched) {
+            missed.push_back(look.id);
         }
         look.isDimmed = scene.isFocused() ? !look.isLit
                                           : scene.picked != Symbol::none && scene.picked != server;
@@ -206,7 +208,10 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
         if (replica.changes()) addMove(flow, scene, chips, replica, key, look);
     }
     flow.draw(figure);
-    outlineUncached(figure, uncached);
+    restyleChips(figure, uncached, " It is not cached there yet.",
+                 [](Ink ink) { return outlined(Ink::lit, ink, 1.4, Dash::dashed); });
+    restyleChips(figure, missed, " Its read was a cache miss.",
+                 [](Ink) { return outlined(Ink::no.soft(), Ink::no, 2); });
     // A chip that slides within its bin needs no target.
     std::erase_if(figure.marks,
                   [](const Mark& mark) { return mark.parts.size() == 1 && mark.find("target"); });

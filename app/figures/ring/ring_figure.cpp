@@ -137,7 +137,7 @@ Figure legend(Size room) {
          {"IN THE BINS",
           {{"Key", "stored on this server", chipIcon(TokenLook::Fill::soft)},
            {"Moved key", "has just moved, or was looked up", chipIcon(TokenLook::Fill::solid)},
-           {"Uncached key", "its next read goes to the database",
+           {"Uncached key", "its next read misses, shown in red",
             shapeIcon(Box{{-18, -10, 36, 20}, 5}, outlined(Ink::lit, ink, 1.4, Dash::dashed), "k7",
                       Ink::text)},
            {"Replica", "another server's key; highlighted if moved or looked up",
@@ -166,18 +166,19 @@ Panel ringPanel(const Scene& scene) {
 }
 
 void addTo(FigureCatalog& catalog) {
-    catalog.add({.topic = "ring",
-                 .diagram = diagram,
-                 .legend = legend,
-                 .charts = charts(),
-                 .measure = [](const AnyWorld& world) { return ReservedSpace::of(sizesOf(world)); },
-                 .emblem = emblem,
-                 .pace = 0.02,
-                 .stateFacts = {"keys.SERVER", "lookups.SERVER"},
-                 .editor = ringEditor(),
-                 .drawsBlanks = true,
-                 .timeStep = timeStep,
-                 .notation = {"owners", "bins", "database", "tally", "comparison", "slider"}});
+    catalog.add(
+        {.topic = "ring",
+         .diagram = diagram,
+         .legend = legend,
+         .charts = charts(),
+         .measure = [](const AnyWorld& world) { return ReservedSpace::of(sizesOf(world)); },
+         .emblem = emblem,
+         .pace = 0.02,
+         .stateFacts = {"keys.SERVER", "lookups.SERVER"},
+         .editor = ringEditor(),
+         .drawsBlanks = true,
+         .timeStep = timeStep,
+         .notation = {"owners", "hashes", "bins", "database", "tally", "comparison", "slider"}});
 }
 
 }  // namespace lockstep::figures::ring

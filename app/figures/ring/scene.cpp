@@ -91,11 +91,13 @@ private:
         }
     }
 
-    // A server keeps its ink whoever else comes or goes.
+    // A server keeps its ink whoever else comes or goes. The fourth is the usual newcomer, so it
+    // trades with the fifth: navy's pale tint looks like an arc without an owner.
     void chooseInks() {
-        unsigned next = 0;
-        for (const Symbol server : serversEver(scene_.world))
-            result_.inks[server] = Ink::series(next++);
+        for (unsigned i = 0; const Symbol server : serversEver(scene_.world)) {
+            result_.inks[server] = Ink::series(i == 3 ? 4 : i == 4 ? 3 : i);
+            ++i;
+        }
     }
 
     // Arcs that are too many to tell apart are sampled.

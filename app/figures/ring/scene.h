@@ -239,7 +239,6 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
 
 // The arrow stops `endGap` short of its point, where a badge is in its way.
 void addWalk(Figure& figure, const Scene& scene, const RingFace& face, double out, double endGap);
-void addHandovers(Figure& figure, const Scene& scene, const RingFace& face, double out);
 void addPositionScale(Figure& figure, std::uint32_t ringSize, RingFace& face, double out);
 std::vector<LegendItem> circleLegend(const Scene& scene);
 void addHistogram(Figure& figure, const Scene& scene, const RingFace& face);
@@ -274,7 +273,7 @@ Phrase describe(const protocol::World& world);
 std::string describeServer(const protocol::World& world, protocol::ServerIndex server);
 Phrase describeKey(const Scene& scene, const std::string& key, protocol::ServerIndex owner);
 Phrase describeLookup(const Scene& scene);
-// A key's label, with its position if that was typed: "alice (12)".
+// A key's label, with its position if that was typed: "ann 40".
 std::string keyCaption(const Scene& scene, const std::string& key);
 // Why a key moves under mod N: "k7 moves: 7 mod 3 = 1, 7 mod 4 = 3". Empty if none does.
 std::string remainderText(const Scene& scene);

@@ -340,8 +340,11 @@ double keysThatHidePositions(const Scene& scene) {
 }
 
 bool showsPositions(const Scene& scene) {
-    if (!scene.isPlain) return scene.sizes.keys < keysThatHidePositions(scene);
-    return !scene.keys().pins.empty() && scene.size() <= maxBins && !hasVirtualNodes(scene);
+    const bool hasRoom = scene.sizes.keys < keysThatHidePositions(scene);
+    if (!scene.isPlain) return hasRoom;
+    const bool hasNumbers =
+        !scene.keys().pins.empty() || (hasRoom && isNumbered(scene.placement().plan.points));
+    return hasNumbers && scene.size() <= maxBins && !hasVirtualNodes(scene);
 }
 
 std::string keyCaption(const Scene& scene, const std::string& key) {
@@ -352,10 +355,9 @@ std::string keyCaption(const Scene& scene, const std::string& key) {
     if (pin == scene.keys().pins.end() ||
         (hasRing && (!showsPositions(scene) || scene.view.needs.still)))
         return scene.label(key);
-    return scene.label(key) + " (" +
+    return scene.label(key) + ' ' +
            (hasRing ? positionText(pin->second, scene.placement().plan.points)
-                    : std::to_string(scene.keys().hashOf(key))) +
-           ')';
+                    : std::to_string(scene.keys().hashOf(key)));
 }
 
 // It is about the key that took off last, or else the first that will.
