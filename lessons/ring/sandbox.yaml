@@ -51,7 +51,7 @@ scenarios:
       note "Remove server B, and only its own four keys move, to the next server clockwise." at "spot/B/0" hide tally database offer "Read every key" why "B's arc merges with the next one. A cache holds only copies, so losing a server costs some misses, but no data."
       read-all
       expect misses = 4 and uncached = 0 and keys.D = 7 and keys.C = 1
-      note "Server D refetches those keys, and now holds seven. C holds one, which is unbalanced." at "point/D/0" show database try "more positions each" "vnodes 8" why "A few random positions divide a ring unevenly, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
+      note "D refetches those keys, and now holds seven. C holds one: the load is uneven." at "point/D/0" show database try "more positions each" "vnodes 8" why "A few random positions divide a ring unevenly, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
   - name: Virtual nodes
     id: virtual-nodes
     leads-to-course: yes
@@ -124,16 +124,16 @@ scenarios:
       scheme mod
       hash number
       keys 12
-      note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at formula why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
+      note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at shares why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
       lookup k5
       expect owner.k5 = c
-      note "For k5, 5 mod 3 = 2. Counting from 0, that is server c." at "key/k5" offer "Add a server" why "Every client numbers the servers in the same order, so all of them get the same answer."
+      note "For k5, 5 mod 3 = 2. Counting from 0, that is server c." at lookup offer "Add a server" why "Every client numbers the servers in the same order, so all of them get the same answer."
       add d
       expect moved = 9 and keys.d = 3
-      note "Adding one server moves 9 of the 12 keys, although server d needs only 3." at d why "The other six keys move between old servers, which does nothing for the balance."
+      note "Adding one server moves 9 of the 12 keys, although server d needs only 3." at shares why "The other six keys move between old servers, which does nothing for the balance."
       lookup k5
       expect owner.k5 = b
-      note "Now 5 mod 4 = 1, so k5 has moved from one old server to another, for no benefit." at "key/k5" try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes."
+      note "Now 5 mod 4 = 1, so k5 has moved from one old server to another, for no benefit." at lookup try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes."
   - name: Add a server to a ring
     id: add-a-server-to-a-ring
     description: When a server joins or leaves, only the keys on its arc move.
