@@ -124,7 +124,7 @@ TEST(ReportedWords, ASlowProbeReopensTheBreaker) {
 TEST(ReportedWords, LookupsDoNotReplaceTheRemainders) {
     EXPECT_THAT(
         lastScreenOf("topic ring\nservers a b c\nscheme mod\nkeys 12\nlookup k1\nlookup k2\n"),
-        AllOf(HasSubstr("|r = 0|"), HasSubstr("|r = 1|"), HasSubstr("|r = 2|")));
+        AllOf(HasSubstr("|remainder 0|"), HasSubstr("|remainder 1|"), HasSubstr("|remainder 2|")));
 }
 
 TEST(ReportedWords, TheExampleNodeRunsTheRuleOfItsWorkload) {

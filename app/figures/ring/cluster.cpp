@@ -303,7 +303,7 @@ void addRingCenter(Figure& figure, const Scene& scene, const Rect& area) {
         hasFixedPoints)
         return addHeadline(figure, scene, area);
     // On a page, the lesson decides on the number of points.
-    const bool hasSlider = scene.view.needs.spareRoom;
+    const bool hasSlider = !knowsLaterServers(scene);
     if (scene.hides("slider") || (!hasSlider && dials.virtualNodes == 1)) return;
     SliderInput input{.stops = {}, .set = [](const std::string& value) {
                           return settingActionEdit(protocol::Topic::info(), "vnodes", value);
