@@ -81,6 +81,11 @@ constexpr ItemAlias mergers[] = {
     {"forwarded/*", {"link/$1", "server/$1"}},
     {"sent/*", {"request/$1", "balancer"}},
     {"totals", {"total/requests"}},
+    {"reply/*", {"request/$1", "latency"}},
+    {"latency/*", {"total/$1", "latency"}},
+    {"total/p50", {"latency"}},
+    {"total/p95", {"latency"}},
+    {"total/p99", {"latency"}},
 
     // breaker
     {"slot/*", {"reason"}},

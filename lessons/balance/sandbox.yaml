@@ -3,9 +3,9 @@ scenarios:
     id: one-slow-server
     description: Round robin shares requests equally, until one server slows down. Least connections then handles the same requests.
     chart: queue
-    actions: [add, crash, slow]
+    actions: [{label: Double the traffic, do: arrivals 12}, crash, slow]
     settings: [policy, arrivals, servers]
-    panels: [queues]
+    panels: [servers]
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance
@@ -14,45 +14,47 @@ scenarios:
       arrivals 6
       service 300 ms
       branch "Round robin"
-      run until queue.A >= 10
-      note "One server cannot keep up. Each dot is a request, and it turns red as it waits." at requests/A hide balancer algorithm scores capacity shares speed latency offer "Add two servers" why "Six requests arrive each second, but at 300 ms each, the server finishes only 3.3."
+      run until queue.A >= 10 and finished = 9
+      note "One server cannot keep up. Each dot is a request, and it turns red as it waits." at A hide balancer algorithm scores capacity shares speed latency offer "Add two servers" why "Six requests arrive each second, but at 300 ms each, the server finishes only 3.3."
       add B
       add C
       run until picks.C = 1
-      note "A **load balancer** shares the requests among three servers. **Round robin** takes turns: A, B, C." at balancer show balancer algorithm hide rates while "dial.policy = round-robin" why "Clients use one address, and the load balancer picks a server for each request."
+      note "A **load balancer** spreads the new requests across three servers, so A's old queue can drain." at balancer show balancer hide rates why "Clients use one address, and the load balancer picks a server for each request."
       run until queue.A = 0
-      expect count(queue.* = 0) = 3
-      note "A's queue is gone, and all three keep up. Now drag B's speed down." at B show rates capacity speed offer "Slow B down" why "Each server gets a third of the requests, which is less than it can finish."
+      run until picks.B > picks.C
+      note "**Round robin** takes turns: A, B, C, then A again. B got this request, so C is next." at score/B show algorithm scores why "It remembers only its last pick, which makes it simple and fast."
+      run until picks.B = picks.C and count(queue.* = 0) = 3
+      note "Each server gets a third of the requests and keeps up. What if one slows down? Drag B's speed slider left." at B show rates capacity speed hide scores offer "Slow B down" why "Each server gets two requests a second, which is less than it can finish."
       slow B x3
-      run until queue.B >= 10
+      run until queue.B >= 8 and active.C = 0
       expect queue.A = 0 and queue.C = 0
-      note "Slow B still gets every third request. Its queue keeps growing, while A and C have time to spare." at B hide capacity why "Round robin only counts turns. It never looks at how busy a server is."
-      run 4 s
+      note "Slow B still gets every third request. Its queue keeps growing, even while C is idle." at B hide capacity why "Round robin only counts turns. It never looks at how busy a server is."
+      run 10 s
       go server.slowed
       branch "Counting requests"
       policy least-connections
-      run until requests = 55 and active.C = 0
+      run until requests = 52 and active.C = 0
       expect active.A = 1 and active.B = 2
-      note "The same requests again, with **least connections**. The balancer counts each server's unfinished requests." at score/A over show scores hide rates why "It needs no reports from the servers, because every request and every reply passes through it."
-      run until requests = 56
+      note "**Least connections** counts each server's **open**, or unfinished, requests. The next request goes to the server with the fewest." at score/C over show scores hide rates why "It needs no reports from the servers, because every request and every reply passes through it."
+      run until requests = 53
       expect active.C = 1
-      note "A request goes to the server with the fewest. C had none, so it gets this one." at score/C why "If several servers have the same count, they take turns."
+      note "C had no open requests, so it gets the new one. Slow B is passed over." at C why "If several servers have the same count, they take turns."
       run until active.A = 0
       expect active.B = 2
-      note "A reply lowers the count. B replies slowly, so its count stays high and it is picked less often." at B why "The load balancer never measures speed. The counts alone steer requests away from a slow server."
+      note "Each reply lowers a count. B replies slowly, so its count stays high and it gets fewer requests." at B why "The load balancer never measures speed. The counts alone steer requests away from a slow server."
       go server.slowed
       branch "Least connections"
       policy least-connections
-      note "Now both algorithms get the same requests, from the moment that B slows down." at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
-      run until requests = 130
+      note "Both balancers get the same requests, and B is slow in both. Which keeps B's queue short?" at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
+      run until requests = 131
       expect queue.B < 3
-      note "**Latency** is the time to reply. Least connections keeps it low." at latency beside "Round robin" show shares latency try "crash B" "crash B" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
+      note "Least connections shifts work to A and C, so **latency**, the time until a reply, stays low." at latency beside "Round robin" show shares latency try "slow A too" "slow A x3" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.
     actions: [weight, slow, crash]
     settings: [policy, arrivals, servers]
-    panels: [queues]
+    panels: [servers]
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance
@@ -63,12 +65,12 @@ scenarios:
       given A speed=3
       run 18 s
       expect queue.A = 0 and queue.B > 5 and queue.C > 5
-      note "A is three times as fast as B and C. With equal turns, B and C fall behind while A has time to spare." at A hide shares speed why "Together, the servers could finish 5.6 requests a second, and only 4.5 arrive."
+      note "A is three times as fast as B and C. With equal turns, B and C fall behind while A has time to spare." at A hide shares speed weights why "Together, the servers could finish 5.6 requests a second, and only 4.5 arrive."
       go 0
       branch "Weighted round robin"
       policy smooth-weighted-round-robin
       expect current.A = 0 and current.B = 0 and current.C = 0
-      note "**Weighted round robin** gives each server a **weight** to match its capacity, and a score that starts at 0." at A over hide rates latency why "An operator sets the weights. This is the smooth version of the algorithm, which nginx uses."
+      note "**Weighted round robin** gives each server a **weight** to match its capacity, and a score that starts at 0." at A over show weights hide rates latency why "An operator sets the weights. This is the smooth version of the algorithm, which nginx uses."
       run until requests = 1
       expect picks = A
       note "For each request, every score grows by its server's weight. The highest score wins: A." at score/A why "A score measures how far a server has fallen behind its share of the requests."
@@ -93,7 +95,7 @@ scenarios:
     chart: lost
     actions: [request, crash]
     settings: [health-check, max-fails, next-server]
-    panels: [queues]
+    panels: [servers]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
     script: |
       topic balance
@@ -130,7 +132,7 @@ scenarios:
     chart: active
     actions: [request, slow, crash]
     settings: [policy, arrivals, servers]
-    panels: [queues]
+    panels: [servers]
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance
@@ -162,7 +164,7 @@ scenarios:
     chart: queue
     actions: [request, slow, crash]
     settings: [policy, arrivals, servers]
-    panels: [queues]
+    panels: [servers]
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance
@@ -186,7 +188,7 @@ scenarios:
     chart: shares
     actions: [request, crash]
     settings: [health-check, fall, arrivals]
-    panels: [queues]
+    panels: [servers]
     rules: [A request arrives, A server receives a request, A request ends, Active health checks]
     script: |
       topic balance
@@ -212,7 +214,7 @@ scenarios:
     chart: active
     actions: [down, slow, crash]
     settings: [policy, clients, servers]
-    panels: [queues]
+    panels: [servers]
     rules: [A request arrives, A server receives a request, A request ends]
     script: |
       topic balance

@@ -78,7 +78,7 @@ bool isAt(const Figure& figure, const std::string& token, const std::string& pla
 }
 
 bool isWinner(const Figure& figure, const std::string& server) {
-    return drawing::findMark(figure, "link/" + server)->parts.front().key == "glow";
+    return drawing::findMark(figure, "link/" + server)->find("line")->style.width > 2;
 }
 
 TEST(BalanceFigure, SmoothWeightsAreSeenBeforeAndAfter) {
@@ -108,24 +108,25 @@ TEST(BalanceFigure, ARequestWaitsForTheDecisionAndCountsWhenItLands) {
     EXPECT_TRUE(isWinner(decided, "b"));
     EXPECT_EQ(wordsOf(decided, "connections/b"), "0 open");
     const Figure landed = figureAfter(lab, 3);
-    EXPECT_TRUE(isAt(landed, "request/3", "server/b"));
+    EXPECT_TRUE(isAt(landed, "request/3", "requests/b"));
     EXPECT_EQ(wordsOf(landed, "connections/b"), "1 open");
 }
 
-TEST(BalanceFigure, AReplyLeavesItsServerAndBecomesADot) {
+TEST(BalanceFigure, AReplyLeavesItsServerAndBecomesABar) {
     Lab lab("topic balance\nservers a\nservice 100 ms\n");
     lab.plays("burst 2\nrun 100 ms");
-    const auto dots = [](const Figure& figure) {
-        return drawing::findMark(figure, "latency/dots")->parts.size();
+    const auto hasBar = [](const Figure& figure) {
+        return drawing::findMark(figure, "waiting")->find("1") != nullptr;
     };
     // At full speed, the server is drawn late, so that a request has arrived before it leaves.
     const Figure serving = figureAfter(lab, 0.5, false);
     EXPECT_TRUE(isAt(serving, "request/1", "server/a"));
     EXPECT_EQ(sentenceOf(serving, "request/2"), "Request 2 is waiting at a.");
     EXPECT_EQ(wordsOf(serving, "request/2"), "");
-    EXPECT_EQ(dots(figureAfter(lab, 1.5, false)), 0U);
+    EXPECT_FALSE(hasBar(figureAfter(lab, 1.4, false)));
     const Figure still = figureOf(lab);
-    EXPECT_EQ(dots(still), 1U);
+    EXPECT_TRUE(hasBar(still));
+    EXPECT_EQ(sentenceOf(still, "reply/1"), "a replied to request 1.");
     EXPECT_EQ(drawing::findMark(still, "request/1"), nullptr);
     EXPECT_EQ(sentenceOf(still, "request/2"), "Request 2 is open at a.");
 }
@@ -181,13 +182,13 @@ TEST(BalanceFigure, AtFullSpeedNoRequestJumpsOrIsInTwoPlaces) {
     }
 }
 
-TEST(BalanceFigure, ThePlotCoversTheLastSixtyReplies) {
+TEST(BalanceFigure, TheBarsCoverTheLastThirtyReplies) {
     Lab lab("topic balance\nservers a\nservice 10 ms\n");
     lab.plays("burst 300\nrun 3 s");
     const Figure figure = figureOf(lab);
-    EXPECT_EQ(drawing::findMark(figure, "latency/dots")->parts.size(), 60U);
-    EXPECT_EQ(wordsOf(figure, "latency/p50"), "p50|2.7 s");
-    EXPECT_EQ(wordsOf(figure, "latency/p95"), "p95|2.97 s");
+    EXPECT_EQ(sentenceOf(figure, "waiting"), "Worst latency of the last 30 replies: 3 s.");
+    EXPECT_EQ(drawing::findMark(figure, "waiting")->find("270"), nullptr);
+    EXPECT_NE(drawing::findMark(figure, "waiting")->find("271"), nullptr);
 }
 
 TEST(BalanceFigure, TheLinksShowWhatTheLoadBalancerBelieves) {
@@ -200,9 +201,12 @@ TEST(BalanceFigure, TheLinksShowWhatTheLoadBalancerBelieves) {
 TEST(BalanceFigure, AnOpenQuestionHidesWhichServerIsSlow) {
     Lab lab("topic balance\nservers a b\nservice 100 ms\nlabel b Spare\n");
     lab.plays("slow b x4");
-    EXPECT_EQ(wordsOf(figureOf(lab), "server/b"), "Spare|slow ×4|400 ms");
+    EXPECT_EQ(wordsOf(figureOf(lab), "server/b"), "Spare|400 ms");
     const Figure asking = figureOf(lab, {.hiddenFacts = {drawing::everyFact}});
-    EXPECT_EQ(wordsOf(asking, "server/b"), "Spare||");
+    EXPECT_EQ(wordsOf(asking, "server/b"), "Spare|");
+    EXPECT_NE(drawing::findMark(figureOf(lab), "server/b")->find("slow"), nullptr);
+    for (const drawing::Part& part : drawing::findMark(asking, "server/b")->parts)
+        EXPECT_NE(part.style.stroke.ink, drawing::Ink::no) << part.key;
     EXPECT_EQ(sentenceOf(asking, "server/b").substr(12), sentenceOf(asking, "server/a").substr(8));
 }
 
@@ -326,7 +330,7 @@ TEST(BalanceFigure, ARetriedRequestIsAtItsNewServerAndItsFailureIsShown) {
         Lab lab(std::string("topic balance\nservers a b c\nnext-server on\n") + service);
         lab.plays("burst 3\ncrash a");
         const Figure figure = figureOf(lab);
-        EXPECT_TRUE(isAt(figure, "request/1", "server/b"));
+        EXPECT_TRUE(isAt(figure, "request/1", "requests/b"));
         EXPECT_EQ(sentenceOf(figure, "request/1/at/a"),
                   "Request 1 failed at a and was retried on another server.");
         lab.plays("crash b");
@@ -399,7 +403,7 @@ TEST(BalanceFigure, AmongAThousandThePickIsNamedAndACellAnswers) {
 }
 
 Figure queuesOf(Lab& lab, std::vector<std::string> hiddenNotation = {}) {
-    figures::View view{.size = {1150, 440}, .caption = false, .panels = {"queues"}};
+    figures::View view{.size = {1150, 440}, .caption = false, .panels = {"servers"}};
     view.state.hiddenNotation = std::move(hiddenNotation);
     return figureOf(lab, view);
 }
@@ -416,7 +420,7 @@ TEST(BalanceFigure, AQueueWaitsOnItsLinkAndTurnsRed) {
     EXPECT_FALSE(isAt(figure, "request/5", "server/a"));
     EXPECT_EQ(inkOf("request/5"), drawing::Ink::no);
     EXPECT_EQ(inkOf("request/7"), drawing::Ink::follower);
-    EXPECT_EQ(wordsOf(figure, "waiting"), "Worst latency|900 ms|10 s");
+    EXPECT_EQ(wordsOf(figure, "waiting"), "Worst latency|900 ms|10 s|0");
 }
 
 TEST(BalanceFigure, ALinkHasARateOnlyIfTheSettingsDecideIt) {
@@ -428,8 +432,15 @@ TEST(BalanceFigure, ALinkHasARateOnlyIfTheSettingsDecideIt) {
               "gets 2 a second, could finish 3.3");
     lab.plays("policy least-connections");
     EXPECT_EQ(wordsOf(queuesOf(lab, {"shares"}), "requests/b"), "");
-    EXPECT_EQ(wordsOf(queuesOf(lab), "score/b"), "has " + lab.fact("active.b"));
+    EXPECT_EQ(wordsOf(queuesOf(lab), "score/b"), lab.fact("active.b") + " open");
     EXPECT_EQ(wordsOf(queuesOf(lab, {"scores"}), "score/b"), "");
+}
+
+TEST(BalanceFigure, AServerOutOfRotationHasNoShare) {
+    Lab lab("topic balance\nservers a b c\narrivals 6\nservice 300 ms\n");
+    lab.plays("run 10 s\ncrash a\nrun until health.a != up");
+    EXPECT_EQ(wordsOf(queuesOf(lab), "requests/a"), "");
+    EXPECT_THAT(wordsOf(queuesOf(lab), "requests/b"), HasSubstr("% of requests"));
 }
 
 TEST(BalanceFigure, QueuesOnLinksAreTidyAtEverySize) {
@@ -439,7 +450,7 @@ TEST(BalanceFigure, QueuesOnLinksAreTidyAtEverySize) {
                     "\nservers " + pool + '\n');
             lab.plays("weight S1 3\nrun 3 s\nrequest");
             for (const drawing::Size size : {drawing::Size{370, 480}, {626, 460}, {1150, 440}})
-                expectTidy(figureOf(lab, {.size = size, .panels = {"queues"}}),
+                expectTidy(figureOf(lab, {.size = size, .panels = {"servers"}}),
                            policy + ' ' + pool + ' ' + std::to_string(size.width));
         }
     }

@@ -46,7 +46,6 @@ TEST(BalanceEditing, TheAlgorithmSitsOnTheBalancer) {
 
 TEST(BalanceEditing, AServersSliderSetsItsSpeedInOneStep) {
     Driver user("topic balance\nservers a b\nservice 300 ms\nrequest");
-    user.view.panels = {"queues"};
     user.openMenu("speed/b");
     user.press("0.333×");
     EXPECT_EQ(user.timeline().world().slowness({1}), 3);

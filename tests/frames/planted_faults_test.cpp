@@ -260,7 +260,8 @@ TEST(PlantedFaults, TheTallyCountsAVoteThatIsStillTraveling) {
 
 TEST(PlantedFaults, ACardWithARequestSaysThatNoneIsOpen) {
     const auto miscount = [](Frame& frame) { replaceText(frame, "1 open", "0 open"); };
-    EXPECT_THAT(failuresWith(firstScenario("balance"), miscount), Contains(Check::number));
+    EXPECT_THAT(failuresWith("topic balance\nrequest\nrequest\n", miscount),
+                Contains(Check::number));
 }
 
 TEST(PlantedFaults, AMergedLabelCountsADenialAsAVote) {

@@ -88,6 +88,7 @@ TEST_F(Presenting, TheFirstScenarioShowsItsPickBeforeTheAnswer) {
     give("balance/lecture");
     press(Qt::Key_PageDown);
     press(Qt::Key_PageDown);
+    press(Qt::Key_PageDown);
     ASSERT_EQ(player().stop()->kind, lesson::Stop::Kind::answer);
     session::Playback& playback = wall().shownSession().playback();
     double slowSeconds = 0;

@@ -8,7 +8,6 @@ add_library(lockstep_figures_balance STATIC
   graph.cpp
   histogram.cpp
   latency_bars.cpp
-  latency_plot.cpp
   link_queues.cpp
   pick_table.cpp
   run_controls.cpp

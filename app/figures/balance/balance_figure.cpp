@@ -33,10 +33,10 @@ Panel framePanel(const ScenePointer& scene) {
                       shapeIcon(Circle{{}, 6}, outlined(Ink::follower.soft(), Ink::follower, 1))});
     if (scene->plan.probes.seconds > 0) legend.push_back({"Badges show the last health checks."});
     const Path link = segment({-9, 0}, {9, 0});
-    if (scene->winner) legend.push_back({"picked", shapeIcon(link, stroked(Ink::follower, 2.6))});
+    if (scene->winner) legend.push_back({"picked", shapeIcon(link, stroked(Ink::accent, 2.6))});
     if (scene->winner && samples(scene->after.settings.policy))
         legend.push_back(
-            {"also sampled", shapeIcon(link, stroked(Ink::follower, 1.8, Dash::dashed))});
+            {"also sampled", shapeIcon(link, stroked(Ink::accent, 1.8, Dash::dashed))});
     return panel;
 }
 
@@ -57,8 +57,11 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     }
     // Up to twelve servers always get cards.
     const auto rows = static_cast<double>(std::min<std::size_t>(scene->size(), 12));
-    const Placement live{
-        Dock::center, {372, std::max(270.0, 24 * rows)}, {640, std::max(340.0, 30 * rows)}};
+    const Placement live = scene->size() > maxServerRows
+                               ? Placement{Dock::center, {372, 288}, {640, 360}}
+                               : Placement{Dock::center,
+                                           {372, std::max(170.0, 23 * rows)},
+                                           {900, std::max(300.0, 30 * rows)}};
     result.panels.push_back(view.needs.still
                                 ? framePanel(scene)
                                 : Panel{"servers", {live}, drawScene(scene, addServersPanel)});
@@ -69,15 +72,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                                  {{Dock::right, {200, 110}}},
                                  drawScene(scene, addSpread),
                                  PanelKind::optional});
-    if (!view.needs.still) {
-        addHistogramPanels(result.panels, world);
-        const Placement wide{
-            Dock::center, {372, std::max(170.0, 23 * rows)}, {900, std::max(300.0, 30 * rows)}};
-        result.panels.push_back({"queues",
-                                 {scene->size() > maxServerRows ? live : wide},
-                                 drawScene(scene, addQueuesPanel),
-                                 PanelKind::extra});
-    }
+    if (!view.needs.still) addHistogramPanels(result.panels, world);
     if (core::asksWho(world.settings.policy) && scene->size() <= maxFrameServers)
         result.panels.push_back(
             {"moves",
@@ -124,22 +119,22 @@ Figure legend(Size room) {
     const auto token = [](TokenLook look) -> Icon {
         return [look = std::move(look)](Mark& mark) { addTokenParts(mark, look); };
     };
-    const Ink ink = Ink::series(0);
+    const Ink ink = Ink::follower;
     const auto hollow = TokenLook::Fill::hollow;
     return legendOf(
         "Load balancing",
         {{"REQUESTS",
-          {{"Not assigned", "on its way to the load balancer", token({{}, "7", Ink::follower})},
-           {"Assigned", "it matches its server", token({{}, "7", ink})},
-           {"Waiting", "on a link, it turns orange and then red", token({{}, "7", Ink::no})},
+          {{"Open", "it has no reply yet", token({{}, "7", ink})},
+           {"Waiting", "it turns orange and then red", token({{}, "7", Ink::no})},
            {"In service", "its ring shows the remaining work",
             token({.id = {}, .text = "7", .ink = ink, .work = Countdown{-1, 2}})},
-           {"Reply", "on its way back to the client", token({{}, "7", ink, hollow})},
+           {"Reply", "on its way back to the client", token({{}, "7", Ink::yes, hollow})},
            {"Error", "failed, timed out, dropped, or rejected",
-            token({{}, "7", ink, hollow, {26, 26}, {}, TokenLook::Badge::cross})},
-           {"Finished", "a dot in the latency plot", shapeIcon(Circle{{}, 3}, filled(ink))}}},
+            token({{}, "7", Ink::no, hollow, {26, 26}, {}, TokenLook::Badge::cross})},
+           {"Latency", "one bar for each recent reply",
+            shapeIcon(Box{{-2, -8, 4, 16}}, filled(ink))}}},
          {"SERVERS",
-          {{"Picked", "the reason is on its link", lineIcon(ink, 2.6)},
+          {{"Picked", "the reason is on its link", lineIcon(Ink::accent, 2.6)},
            {"Standby", "a backup server that is not needed",
             lineIcon(Ink::muted, 1.2, Dash::dashed)},
            {"Out of rotation", "the server gets no new requests",
@@ -185,7 +180,7 @@ void addTo(FigureCatalog& catalog) {
                  .timeStep = timeStep,
                  .followsClock = true,
                  .notation = {"balancer", "algorithm", "scores", "rates", "capacity", "shares",
-                              "speed", "latency"}});
+                              "speed", "latency", "weights"}});
 }
 
 }  // namespace lockstep::figures::balance

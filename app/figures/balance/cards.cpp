@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A card for each server. From left to right, it has the queue, the workers and the name.
+// The compact rows of frames and miniatures: the queue on its link, and then the server.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -34,10 +34,6 @@ std::vector<Phrase> cardNotes(const Scene& scene, ServerId id) {
     return notes;
 }
 
-bool hasAutomaticTraffic(const core::Settings& settings) {
-    return settings.service && (settings.arrivals || settings.loop == core::Loop::closed);
-}
-
 // A figure's frames have all been measured. A still panel on a slide does not know how long its
 // queue will get, so it leaves room to grow.
 std::size_t framePlaces(const Scene& scene, const Layout& layout) {
@@ -62,18 +58,6 @@ std::size_t queuePlaces(const Scene& scene, const Layout& layout, double width) 
     for (const std::size_t places : {inRow, 2 * inRow, maxQueueDots})
         if (layout.longest <= places) return places;
     return maxTokens;
-}
-
-// With an algorithm that hashes the client, tokens are chips with the clients' names.
-double clientNameWidth(const Scene& scene) {
-    constexpr core::Slot maxMeasured = 100;
-    const core::World& world = scene.after;
-    double width = 0;
-    for (core::Slot slot = 0; slot < world.requests.size() && slot < maxMeasured; ++slot) {
-        const std::string name = scene.label(world.setup->symbols.text(world.requests[slot].key));
-        width = std::max(width, textWidth(name, size::small, Weight::bold));
-    }
-    return core::asksWho(world.settings.policy) && width < 40 ? width : 0;
 }
 
 // Uses the largest tokens with which the places fit. Lengths are easier to compare in a single
@@ -151,7 +135,7 @@ void addName(Mark& mark, const Scene& scene, ServerId id, const Rect& block) {
     std::vector<Phrase> notes = cardNotes(scene, id);
     const bool isStacked = block.height >= minHeightForNote;
     notes.resize(std::min<std::size_t>(notes.size(), block.height >= minHeightForCounts ? 2 : 1));
-    const Ink ink = scene.works(id) ? scene.ink(id) : Ink::muted;
+    const Ink ink = scene.works(id) ? Ink::text : Ink::muted;
     const double noteWidth = notes.empty() || isStacked ? 0 : textWidth(notes[0].text, size::small);
     const double room = block.width - noteWidth - 8 - (isStacked ? 0 : signWidth(scene, id));
     const bool isLarge =
@@ -178,50 +162,26 @@ void addServerCard(Figure& figure, const Scene& scene, const Layout& layout, Ser
     const Rect card = layout.rectOf(id);
     const Rect body{0, 0, card.width, card.height};
     const Rect block{card.width - layout.nameWidth, 0, layout.nameWidth, card.height};
-    const double corner = std::min(9.0, card.height / 4);
-    const bool works = scene.works(id);
-    const Ink ink = works ? scene.ink(id) : Ink::muted;
-    const double glow = scene.wins(id) ? 1 - scene.winner->phase.progress(scene.age) : 0;
     Mark& mark = addMark(figure, {"server", scene.name(id)}, Role::node, Layer::nodes,
                          card.corner(), describe(scene.after, id));
-    const bool isNew = id.index >= scene.before.servers.size();
-    mark.lit = !scene.view.needs.still &&
-               (isNew || scene.wins(id) || scene.before.up(id) != scene.after.up(id));
-    mark.add("body", Box{body, corner},
-             filled(glow > 0 ? Paint(Ink::panel, Ink::lit, glow)
-                    : works  ? Ink::panel
-                             : Ink::ground));
-    mark.add("block", Box{block, corner}, filled(ink.soft()));
-    mark.add("block-edge", Box{{block.x, 0, corner, card.height}, 0}, filled(ink.soft()));
-    mark.add("outline", Box{body, corner},
-             stroked(ink, scene.wins(id) ? 2.6 : 1.4, works ? Dash::solid : Dash::dashed));
-    const Rect workers = moved(layout.workers, layout.offsetOf(id) - card.corner());
+    const Point shift = layout.offsetOf(id) - card.corner();
+    const Rect workers = moved(layout.workers, shift);
+    const double left = layout.slots > 0 ? workers.x : block.x;
+    const double y = card.height / 2;
+    const double linkStart = layout.countRoom > 8 ? layout.countRoom : 0;
+    mark.add("area", Box{body, 0}, {});
+    if (!scene.view.needs.blanks)
+        mark.add("link", segment({linkStart, y}, {left, y}),
+                 stroked(scene.wins(id) ? Ink::accent : Ink::line, 1.6));
+    addServerBody(mark, scene, id, {left, 0, card.width - left, card.height});
     for (std::size_t i = 0; i < layout.slots; ++i) {
-        const Rect slot{workers.x + workers.height * static_cast<double>(i), workers.y,
-                        workers.height, workers.height};
-        mark.add("worker" + std::to_string(i), Box{grown(slot, -1), slot.height / 5},
-                 outlined(Ink::ground, Ink::line, 1));
+        const double x = workers.x + workers.height * (static_cast<double>(i) + 0.5);
+        mark.add("worker" + std::to_string(i), Circle{{x, y}, 0.35 * workers.height},
+                 stroked(Ink::line, 0.06 * workers.height));
     }
     addName(mark, scene, id, block);
-    if (!works && card.height >= minHeightForNote)
+    if (!scene.works(id) && card.height >= minHeightForNote)
         addCrashBadge(mark, {card.width - 3, 4}, 6, "state.SERVER");
-}
-
-// As many counts as fit.
-Phrase countsText(const Scene& scene, const core::Server& counts, double width) {
-    Phrase line;
-    const auto add = [&](const char* fact, std::uint64_t count, const std::string& what) {
-        const std::string text = fmt::format(" · {} {}", count, what);
-        if (count > 0 && textWidth(line.text + text, size::small) <= width)
-            line += revealing(fact, text);
-    };
-    add("failed.SERVER", counts.failed, "failed");
-    add("dropped.SERVER", counts.dropped, "dropped");
-    // At full speed, this count would change too often to be read.
-    if (!scene.isFullSpeed()) add("queue.SERVER", counts.waiting, "waiting");
-    add("picks.SERVER", counts.picks, "assigned");
-    add("finished.SERVER", counts.finished, "finished");
-    return line;
 }
 
 void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId id,
@@ -242,7 +202,7 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
         const double share = counts.conns / static_cast<double>(layout.longest + layout.slots);
         const double width = std::min(1.0, share) * queue.width;
         mark.add("bar", Box{{queue.right() - width, queue.y, width, queue.height}, 3},
-                 filled(scene.ink(id)))
+                 filled(Ink::follower))
             .reveals = "active.SERVER";
     }
     const bool isTall = card.height >= minHeightForCounts;
@@ -250,7 +210,7 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     const Point at{8, isTall ? 11 : card.height / 2};
     const double end = at.x + textWidth(text, size::small, Weight::semibold);
     if (isTall)
-        addMuted(mark, "counts", countsText(scene, counts, tray.right() - end), {end, at.y},
+        addMuted(mark, "counts", countsText(scene, counts, tray.right() - end, " · "), {end, at.y},
                  Anchor::start);
     if (!isTall && end > layout.countRoom) return;
     Mark& count = addMark(figure, {"connections", scene.name(id)}, Role::note, Layer::nodes,
@@ -265,6 +225,37 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
 }
 
 }  // namespace
+
+bool hasAutomaticTraffic(const core::Settings& settings) {
+    return settings.service && (settings.arrivals || settings.loop == core::Loop::closed);
+}
+
+double clientNameWidth(const Scene& scene) {
+    constexpr core::Slot maxMeasured = 100;
+    const core::World& world = scene.after;
+    double width = 0;
+    for (core::Slot slot = 0; slot < world.requests.size() && slot < maxMeasured; ++slot) {
+        const std::string name = scene.label(world.setup->symbols.text(world.requests[slot].key));
+        width = std::max(width, textWidth(name, size::small, Weight::bold));
+    }
+    return core::asksWho(world.settings.policy) && width < 40 ? width : 0;
+}
+
+Phrase countsText(const Scene& scene, const core::Server& counts, double width, const char* lead) {
+    Phrase line;
+    const auto add = [&](const char* fact, std::uint64_t count, const std::string& what) {
+        const std::string text = fmt::format("{}{} {}", line.empty() ? lead : " · ", count, what);
+        if (count > 0 && textWidth(line.text + text, size::small) <= width)
+            line += revealing(fact, text);
+    };
+    add("failed.SERVER", counts.failed, "failed");
+    add("dropped.SERVER", counts.dropped, "dropped");
+    // At full speed, this count would change too often to be read.
+    if (!scene.isFullSpeed()) add("queue.SERVER", counts.waiting, "waiting");
+    add("picks.SERVER", counts.picks, "assigned");
+    add("finished.SERVER", counts.finished, "finished");
+    return line;
+}
 
 std::size_t longestQueue(const Scene& scene, std::size_t slots) {
     auto open = static_cast<std::uint32_t>(scene.view.reserved.atLeast(measureCards(scene)).open);
@@ -352,7 +343,8 @@ void addTrays(Figure& figure, const Scene& scene, const Layout& layout, const To
             counts.conns = tokens[i].open;
             if (counts.waiting > 0 && layout.slots > 0) counts.waiting = tokens[i].waiting;
         }
-        addTray(figure, scene, layout, serverAt(i), counts);
+        (layout.hasLinkQueues ? addQueueNotes : addTray)(figure, scene, layout, serverAt(i),
+                                                         counts);
     }
 }
 

@@ -21,8 +21,6 @@ using core::Policy;
 
 constexpr std::int64_t fullyWarm = 1000;
 constexpr double scoreBarWidth = 44;
-constexpr double dotSpacing = 8;
-constexpr std::int64_t maxDots = 24;
 
 // In the order of Policy.
 constexpr std::pair<const char*, const char*> policyTexts[] = {
@@ -58,16 +56,14 @@ std::optional<ServerId> nextInTurn(const Scene& scene, const core::World& world)
 struct Reason {
     std::vector<std::string> texts = {};  // the first that fits is shown
     std::string_view reveals = {};
-    Ink ink = {};                    // by default, the server's
+    Ink ink = {};                    // by default, the accent
     std::optional<double> bar = {};  // from -1 to 1
-    std::int64_t dots = 0;           // one for each open request
 };
 
 class Decision {
 public:
-    Decision(const Scene& scene, bool isBrief)
+    explicit Decision(const Scene& scene)
         : scene_(scene),
-          isBrief_(isBrief),
           policy_(scene.after.settings.policy),
           isDeciding_(scene.pick && scene.age >= scene.scoring().start),
           isOnlyPick_(scene.after.picked == scene.before.picked + 1),
@@ -91,12 +87,13 @@ public:
             return checks(server);
         if (scene_.isFullSpeed() || (scene_.pick && !isDeciding_ && !isOnlyPick_)) return {};
         if (samples(policy_) && isDeciding_ && !score) return {};
-        if (!scene_.shows("scores") || (isBrief_ && policy_ <= Policy::roundRobin)) return {};
+        if (!scene_.shows("scores")) return {};
         switch (policy_) {
             case Policy::random: return {{scene_.wins(id) ? "picked" : ""}};
             case Policy::roundRobin:
-                if (isDeciding_) return {{scene_.wins(id) ? "picked" : ""}};
-                return {{!scene_.pick && nextInTurn(scene_, world_) == id ? "next" : ""}, "picks"};
+                if (scene_.wins(id)) return {{"picked"}};
+                if (scene_.pick && scene_.winner != scene_.pick) return {};
+                return {{nextInTurn(scene_, world_) == id ? "next" : ""}, "picks"};
             case Policy::weightedRoundRobin:
                 if (world_.turn.last != id.index) return {};
                 return {{text::count(world_.turn.left, "turn") + " left"}};
@@ -126,7 +123,7 @@ public:
         if (scene_.usesBackups && core::runsOnBackups(scene_.believed({})))
             return revealing("health.SERVER", "Using the backups");
         if (!isDeciding_ || !scene_.shows("scores")) return {};
-        if (countsConnections(policy_)) return isBrief_ ? "" : "Counts before this pick";
+        if (countsConnections(policy_)) return "Counts before this pick";
         const ServerId winner = scene_.pick->server;
         const std::string hash = "hash(" + scene_.label(client()) + ')';
         if (policy_ == Policy::sourceHash && scene_.after.scores.value)
@@ -201,11 +198,7 @@ private:
         const bool isStale = world_.has(core::Flaw::staleCounts) && !world_.staleConns.empty();
         const std::int64_t known = isStale ? world_.staleConns[id.index] : world_.server(id).conns;
         const std::int64_t open = score ? score->value.value_or(0) : known;
-        const char* const verb = score && scene_.age >= scene_.pick->phase.start ? "had" : "has";
-        Reason reason =
-            warmed(id, isBrief_ ? fmt::format("{} {}", verb, open) : fmt::format("{} open", open),
-                   "active.SERVER");
-        reason.dots = isBrief_ ? 0 : open;
+        Reason reason = warmed(id, fmt::format("{} open", open), "active.SERVER");
         if (policy_ != Policy::weightedLeastConnections) return reason;
         const double weight =
             static_cast<double>(world_.server(id).weight * core::warmth(world_, id)) / fullyWarm;
@@ -270,7 +263,6 @@ private:
     }
 
     const Scene& scene_;
-    bool isBrief_;  // it leaves out what the links and the queues on them already show
     Policy policy_;
     bool isDeciding_;
     bool isOnlyPick_;
@@ -290,8 +282,8 @@ void addScoreZero(Figure& figure, double x, double top, double bottom) {
 }
 
 // `end` is the middle of the pill's right edge. The winner's pill is solid.
-void addReason(Figure& figure, const Scene& scene, const Layout& layout, ServerId id,
-               const Reason& reason, Point end, double room) {
+void addReason(Figure& figure, const Scene& scene, ServerId id, const Reason& reason, Point end,
+               double room) {
     const double padding = room >= 100 ? 8 : 5;
     const double bar = reason.bar ? scoreBarWidthIn(room) : 0;
     const std::string text =
@@ -303,23 +295,15 @@ void addReason(Figure& figure, const Scene& scene, const Layout& layout, ServerI
     mark.add("anchor", Box{{-24, -5, 24, 10}, 5}, {});
     if (text.empty()) return;
     mark.description += revealing(reason.reveals, ": " + reason.texts.front());
-    const Ink ink = reason.ink ? reason.ink : layout.inkOf(scene, id);
+    const Ink ink = reason.ink ? reason.ink : Ink::accent;
     const bool isSolid = scene.wins(id) && !reason.ink;
-    const double used = textWidth(text, size::small, Weight::semibold) + bar + 2 * padding;
-    // Too many dots run together into a bar.
-    const auto dots = static_cast<double>(std::min(reason.dots, maxDots));
-    const double row = std::clamp(room - used - 3, 0.0, std::min(dotSpacing * dots, 72.0));
-    const double width = used + (row >= dotSpacing ? row + 3 : 0);
+    const double width = textWidth(text, size::small, Weight::semibold) + bar + 2 * padding;
     mark.add("pill", Box{{-width, -10, width, 20}, 10},
              isSolid      ? filled(ink)
              : reason.ink ? outlined(ink.soft(), ink, 1)
                           : outlined(Ink::panel, Ink::line, 1));
     mark.label("text", text, {padding - width, 0}, size::small, Weight::semibold,
                isSolid ? ink.on() : ink, Anchor::start);
-    for (int i = 0; row >= dotSpacing && i < dots; ++i)
-        mark.add("dot" + std::to_string(i),
-                 Circle{{-padding - 2 - i * (row - dotSpacing) / std::max(1.0, dots - 1), 0}, 3},
-                 filled(isSolid ? ink.on() : ink));
     if (reason.bar) {
         const double zero = -scoreZeroInset(room);
         const double length = *reason.bar * (bar / 2 - 2);
@@ -349,7 +333,7 @@ void addCandidates(Figure& figure, const Scene& scene, const Decision& decision,
         if (reason.texts.empty() || reason.texts.front().empty() || !scene.score(id)) continue;
         for (std::string& text : reason.texts)
             text = scene.label(id) + ": " + text;
-        addReason(figure, scene, layout, id, reason, end, room);
+        addReason(figure, scene, id, reason, end, room);
         end.y -= 23;
     }
 }
@@ -429,7 +413,7 @@ void addPolicyText(Figure& figure, const Scene& scene, const Phrase& detail, con
 }  // namespace
 
 void addDecision(Figure& figure, const Scene& scene, const Layout& layout) {
-    const Decision decision(scene, layout.hasLinkQueues);
+    const Decision decision(scene);
     addPolicyText(figure, scene, decision.detail(), layout);
     if (!layout.hasCards()) return addCandidates(figure, scene, decision, layout);
     const Policy policy = scene.after.settings.policy;
@@ -443,7 +427,7 @@ void addDecision(Figure& figure, const Scene& scene, const Layout& layout) {
         const bool facesPointer = hasPointer && scene.after.turn.last == id.index &&
                                   std::abs(end.y - layout.balancer.y) < layout.radius;
         const Reason reason = decision.reasonFor(id);
-        addReason(figure, scene, layout, id, reason, end, facesPointer ? room - 14 : room);
+        addReason(figure, scene, id, reason, end, facesPointer ? room - 14 : room);
         if (reason.bar) zeros.push_back(end - Point{scoreZeroInset(room), 0});
     }
     if (zeros.size() > 1) addScoreZero(figure, zeros.front().x, zeros.front().y, zeros.back().y);

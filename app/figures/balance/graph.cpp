@@ -7,14 +7,10 @@
 #include "balance/health.h"
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
-#include "figures/kit/add_button.h"
 #include "figures/kit/claims.h"
-#include "figures/kit/widgets.h"
 
 namespace lockstep::figures::balance {
 namespace {
-
-constexpr double footerHeight = 24;
 
 // A length that follows the panel's width or height, within limits.
 struct Proportion {
@@ -42,7 +38,7 @@ constexpr GraphProportions liveGraph{.hubRadius = {0.046, 21, 30},
                                      .maxCardPitch = 96};
 constexpr GraphProportions linkQueueGraph{.hubRadius = {0.046, 21, 30},
                                           .balancerX = {0.18, 106},
-                                          .linksToCards = {0.17, 58, 190},
+                                          .linksToCards = {0.3, 58, 150, -50},
                                           .linksToTiles = {},
                                           .minCardPitch = 20,
                                           .maxCardPitch = 124};
@@ -58,37 +54,19 @@ constexpr GraphProportions stillGraph{.hubRadius = {.least = 13},
                                       .linksToTiles = {},
                                       .maxCardPitch = 36};
 
-// Takes the latency plot and the footer from the bottom of the area, if the cards can spare them.
-void reservePlotAndFooter(Layout& layout, const Scene& scene) {
-    constexpr double minGraphHeight = 190;
-    constexpr double minPitchAboveFooter = 32;
-    constexpr double plotGap = 4;
-    constexpr Proportion plot{0.24, 72, 120};
-    const auto count = static_cast<double>(scene.size());
-    Rect& area = layout.area;
-    const double plotHeight = plot.of(area.height);
-    if (scene.after.settings.service &&
-        area.height - plotHeight >= std::max(minGraphHeight, liveGraph.minCardPitch * count)) {
-        area.height -= plotHeight;
-        layout.plot = {area.x, area.bottom() + plotGap, area.width, plotHeight - plotGap};
-    }
-    layout.hasFooter = area.height - footerHeight >=
-                       std::max(minGraphHeight + footerHeight, minPitchAboveFooter * count);
-    if (layout.hasFooter) area.height -= footerHeight;
-}
-
 // The bars go beside the servers, or else below them. Without room, only their heading is shown.
 void reserveLatencyBars(Layout& layout, const Scene& scene) {
-    constexpr double gap = 30;
-    constexpr Size bars{180, 160};
+    constexpr double gap = 24;
+    constexpr Size bars{170, 160};
+    constexpr double minWidthBesideBars = 720;
     constexpr Size heading{80, 34};
     constexpr double stripHeight = 110;
     constexpr double minPitchAboveStrip = 60;
     Rect& area = layout.area;
     const double rows = std::max(3.0, static_cast<double>(scene.size()));
     if (!scene.after.settings.service) return;
-    if (area.width >= 4 * bars.width) {
-        layout.latencyBars = around({area.right() - bars.width / 2 - 4, area.center().y}, bars);
+    if (area.width >= minWidthBesideBars) {
+        layout.latencyBars = around({area.right() - bars.width / 2 - 8, area.center().y}, bars);
         area.width -= bars.width + gap;
     } else if (area.height - stripHeight >= minPitchAboveStrip * rows) {
         area.height -= stripHeight;
@@ -110,8 +88,6 @@ Layout layOutGraph(const Scene& scene, const Rect& area, bool hasLinkQueues = fa
     layout.area = area;
     layout.hasLinkQueues = hasLinkQueues;
     if (hasLinkQueues) reserveLatencyBars(layout, scene);
-    if (!hasLinkQueues && !needs.still && !needs.miniature && scene.size() <= maxServerRows)
-        reservePlotAndFooter(layout, scene);
     const double y = layout.area.center().y;
     layout.radius = sizes.hubRadius.of(area.width);
     layout.clients = {area.x + layout.radius + clientsInset, y};
@@ -196,18 +172,15 @@ void addBalancer(Figure& figure, const Scene& scene, const Layout& layout) {
     // The links leave to the right of the name.
     Mark& name =
         addMark(figure, {"balancer", "name"}, Role::decoration, Layer::nodes, layout.balancer);
-    name.label("name",
-               layout.area.width >= 620 && !scene.view.needs.miniature && !layout.hasLinkQueues
-                   ? "Load balancer"
-                   : "Balancer",
-               {6, -radius - 11}, size::label, Weight::semibold, Ink::text, Anchor::end);
+    name.label("name", "Balancer", {6, -radius - 11}, size::label, Weight::semibold, Ink::text,
+               Anchor::end);
     if (isDown) addMuted(name, "state", "crashed", {4, radius + 11}, Anchor::end);
 }
 
 void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId id) {
     Path path = layout.linkTo(layout.doorOf(id).y);
     path.steps.back().to = layout.cardEdgeOf(id);
-    const Ink ink = layout.inkOf(scene, id);
+    constexpr Ink ink = Ink::accent;
     const bool isSampled = samples(scene.after.settings.policy) && scene.score(id) &&
                            (scene.winner || !scene.view.needs.still);
     Mark& mark =
@@ -224,8 +197,6 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
                                                : stroked(Ink::no, 1.6, Dash::dotted);
     if (isSampled && !isOut) style = stroked(ink, 1.8, Dash::dashed);
     if (scene.wins(id) && !isOut && scene.shows("balancer")) style = stroked(ink, 2.6);
-    if (scene.wins(id) && !isOut && !scene.view.needs.still && !layout.hasLinkQueues)
-        mark.add("glow", path, stroked(Ink::lit, 9));
     mark.add("line", path, style);
     double flash = 0;
     for (const auto& [step, plan] : scene.moving) {
@@ -235,9 +206,10 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     }
     if (flash > 0 && scene.isFullSpeed() && scene.shows("balancer"))
         mark.add("flash", path, stroked(ink, 3.4)).style.opacity = flash;
-    if (scene.wins(id) && scene.view.needs.still)
-        mark.add("head", arrowHead(layout.doorOf(id) - Point{4, 0}, {1, 0}, 8, 9),
-                 filled(scene.ink(id)));
+    const bool endsAtWorker = layout.hasLinkQueues && layout.slots > 0 && !isOut &&
+                              scene.after.server(id).waiting == 0 && scene.shows("balancer");
+    if (scene.wins(id) && (scene.view.needs.still || endsAtWorker))
+        mark.add("head", arrowHead(layout.cardEdgeOf(id) - Point{4, 0}, {1, 0}, 8, 9), filled(ink));
 }
 
 // A band to each server or group of rows, as wide as its share of the recent picks.
@@ -257,40 +229,9 @@ void addFlows(Figure& figure, const Scene& scene, const Layout& layout) {
         const double width = std::min(2 * std::round(15 * share), layout.radius);
         addMark(figure, {"flow", i}, Role::decoration, Layer::backdrop)
             .add("band", layout.linkTo((layout.doorOf(first).y + layout.doorOf(last).y) / 2),
-                 stroked(layout.hasCards() ? Paint(Ink::ground, layout.inkOf(scene, first), 0.3)
-                                           : Ink::line,
+                 stroked(layout.hasCards() ? Paint(Ink::ground, Ink::accent, 0.3) : Ink::line,
                          std::max(1.6, width)));
     }
-}
-
-// Below the cards: their headings, and a button that stays out of the way of the tokens.
-void addFooter(Figure& figure, const Scene& scene, const Layout& layout) {
-    const double top = layout.servers.bottom();
-    if (layout.slots > 0) {
-        Mark& mark = addMark(figure, "headings", Role::decoration, Layer::labels);
-        addMuted(mark, "queue", "queue", {layout.queue.right() - 8, top + 6}, Anchor::end);
-        addMuted(mark, "workers", layout.slots > 1 ? "workers" : "worker",
-                 {layout.workers.center().x, top + 6});
-    }
-    const ViewState& view = scene.view;
-    if (!view.controls || !view.needs.addButton || !view.controls->canChangeHeader) return;
-    const double width = Widgets::buttonWidth("Add a server") + 14;
-    const Rect rect{std::min(layout.servers.x, layout.queue.right() - width - 48), top, width,
-                    footerHeight - 1};
-    // The controller supplies the click.
-    Widgets(figure, view.controls)
-        .button({"add-node", rect, "Add a server", {}, Widget::Frame::dashed}, {})
-        .click = nullptr;
-}
-
-// Without a footer, the corner below the clients stays free if the links fan out far enough.
-void reserveAddButton(Figure& figure, const Layout& layout) {
-    constexpr double minHeight = 260;
-    const Rect& area = layout.area;
-    if (layout.hasLinkQueues || !layout.hasCards() || area.height < minHeight) return;
-    const Rect place{area.x, area.bottom() - footerHeight, layout.balancer.x - area.x,
-                     footerHeight};
-    addMark(figure, addButtonPlace, Role::decoration, Layer::backdrop).add("space", Box{place}, {});
 }
 
 }  // namespace
@@ -336,13 +277,15 @@ static void addGraph(Figure& figure, const Scene& scene, const Layout& layout) {
     } else if (layout.hasCards()) {
         addTrays(figure, scene, layout, {});
     }
-    if (layout.hasFooter) addFooter(figure, scene, layout);
-    if (!layout.hasFooter && scene.view.needs.addButton) reserveAddButton(figure, layout);
     if (scene.view.controls) addRunControls(figure, scene, layout);
 }
 
 void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
-    addGraph(figure, scene, layOutGraph(scene, area));
+    const Needs& needs = scene.view.needs;
+    const bool hasLinkQueues =
+        !needs.still && !needs.miniature && scene.size() <= maxServerRows &&
+        area.height >= linkQueueGraph.minCardPitch * static_cast<double>(scene.size());
+    addGraph(figure, scene, layOutGraph(scene, area, hasLinkQueues));
 }
 
 void addDecisionPanel(Figure& figure, const Scene& scene, const Rect& area) {
@@ -356,13 +299,6 @@ void addDecisionPanel(Figure& figure, const Scene& scene, const Rect& area) {
     addCards(figure, scene, layout);
     addDecision(figure, scene, layout);
     addTrays(figure, scene, layout, {});
-}
-
-void addQueuesPanel(Figure& figure, const Scene& scene, const Rect& area) {
-    const bool fits =
-        scene.size() <= maxServerRows &&
-        area.height >= linkQueueGraph.minCardPitch * static_cast<double>(scene.size());
-    addGraph(figure, scene, layOutGraph(scene, area, fits));
 }
 
 }  // namespace lockstep::figures::balance

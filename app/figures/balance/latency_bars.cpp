@@ -11,7 +11,7 @@
 namespace lockstep::figures::balance {
 namespace {
 
-constexpr std::size_t maxLatencyBars = 60;
+constexpr std::size_t maxLatencyBars = 30;
 
 // Without those that are still on their way to the clients.
 std::vector<core::Reply> deliveredReplies(const Scene& scene) {
@@ -37,12 +37,16 @@ void addReplyBars(Mark& mark, const Scene& scene, const std::vector<core::Reply>
     const double top = latencyScale(scene.after.settings);
     const std::string scale = shortTime(Duration(static_cast<std::int64_t>(top)));
     const double left = area.x + textWidth(scale, size::small) + 5;
-    addMuted(mark, "scale", scale, area.corner(), Anchor::start);
-    for (const double y : {area.y, area.bottom()})
-        mark.add(y == area.y ? "top" : "base", segment({left, y}, {area.right(), y}),
-                 stroked(Ink::line, 1));
-    const double pitch = (area.right() - left) / maxLatencyBars;
-    double x = left;
+    mark.add("field", Box{{left, area.y, area.right() - left, area.height}}, filled(Ink::panel));
+    mark.add("axes",
+             segment({left + 4, area.y}, {left, area.y})
+                 .lineTo({left, area.bottom()})
+                 .lineTo({area.right(), area.bottom()}),
+             stroked(Ink::muted, 1));
+    addMuted(mark, "scale", scale, {left - 4, area.y + 3}, Anchor::end);
+    addMuted(mark, "zero", "0", {left - 4, area.bottom() - 5}, Anchor::end);
+    const double pitch = (area.right() - left - 1) / maxLatencyBars;
+    double x = left + 1;
     for (const core::Reply& reply : replies) {
         const double share = static_cast<double>(reply.latency.count()) / top;
         const double height = std::clamp(share * area.height, 1.0, area.height);
@@ -56,15 +60,17 @@ void addReplyBars(Mark& mark, const Scene& scene, const std::vector<core::Reply>
 }  // namespace
 
 void addLatencyBars(Figure& figure, const Scene& scene, const Rect& area) {
-    constexpr double headingHeight = 62;
+    constexpr double headingHeight = 56;
+    constexpr double inset = 6;
     if (area.isEmpty() || !scene.shows("latency")) return;
     const std::vector<core::Reply> replies = deliveredReplies(scene);
     Duration worst{};
     for (const core::Reply& reply : replies)
         worst = std::max(worst, reply.latency);
     const std::string value = replies.empty() ? "–" : shortTime(worst);
-    const bool isHigh = static_cast<double>(worst.count()) > latencyScale(scene.after.settings) / 3;
-    const Ink ink = isHigh ? Ink::no : Ink::text;
+    const double share = static_cast<double>(worst.count()) / latencyScale(scene.after.settings);
+    const bool isLow = !replies.empty() && share < 0.2;
+    const Ink ink = share > 1.0 / 3 ? Ink::no : isLow ? Ink::yes : Ink::text;
     addMark(figure, "latency", Role::note, Layer::backdrop, {}, "The latencies of recent replies.")
         .add("area", Box{area, 5}, filled(Ink::ground));
     Mark& mark = addMark(figure, "waiting", Role::note, Layer::table, {},
@@ -72,14 +78,15 @@ void addLatencyBars(Figure& figure, const Scene& scene, const Rect& area) {
                              text::count(replies.size(), "reply", "replies") + ": " + value + '.');
     mark.reveals = "mean.SERVER";
     const bool hasBars = area.height > headingHeight;
-    const Point title{hasBars ? area.center().x : area.x + 36, area.y + 9};
+    const Point title{hasBars ? area.center().x : area.x + 36, area.y + (hasBars ? 12 : 9)};
     mark.label("title", "Worst latency", title, hasBars ? size::body : size::small, Weight::regular,
                Ink::muted);
-    mark.label("value", value, title + Point{0, hasBars ? 26.0 : 16.0},
+    mark.label("value", value, title + Point{0, hasBars ? 24.0 : 16.0},
                hasBars ? 26 : size::heading, Weight::bold, ink);
     if (hasBars)
         addReplyBars(mark, scene, replies,
-                     {area.x, area.y + headingHeight, area.width, area.height - headingHeight});
+                     {area.x + inset, area.y + headingHeight, area.width - 2 * inset,
+                      area.height - headingHeight - inset});
 }
 
 }  // namespace lockstep::figures::balance

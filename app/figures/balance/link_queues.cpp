@@ -9,6 +9,7 @@
 #include "drawing/bounds.h"
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/claims.h"
 #include "figures/kit/slider.h"
 
 namespace lockstep::figures::balance {
@@ -39,7 +40,8 @@ std::optional<double> offeredRate(const Scene& scene, ServerId id) {
     return static_cast<double>(*settings.arrivals) / 1e6 * turns(id) / all;
 }
 
-// Of the last picks that have left the load balancer. Empty while there are too few.
+// Of the last picks that have left the load balancer. Empty while there are too few, and for a
+// server that gets no more.
 std::string recentShare(const Scene& scene, ServerId id) {
     const std::uint64_t window = 10 * std::max<std::size_t>(3, scene.size());
     std::uint64_t picked = scene.after.picked;
@@ -47,12 +49,14 @@ std::string recentShare(const Scene& scene, ServerId id) {
         for (const Hop& hop : plan.hops)
             if (hop.kind == Hop::Kind::send && step->age < hop.phase.start && picked > 0) --picked;
     }
-    if (picked < window) return {};
+    if (picked < window || !scene.usable(scene.believed(id), id)) return {};
     double count = 0;
     for (std::uint64_t pick = picked - window; pick < picked; ++pick)
         if (scene.after.picks[pick % core::picksKept] == id.index) ++count;
     return fmt::format("{:.0f}%", 100 * count / static_cast<double>(window));
 }
+
+double labelRise(const Layout& layout) { return layout.pitch.height >= minPitchForSlider ? 13 : 9; }
 
 // Above the queue: an overload, or else the server's share, or else its spare capacity.
 void addLinkLabel(Mark& mark, const Scene& scene, const Layout& layout, ServerId id) {
@@ -71,34 +75,23 @@ void addLinkLabel(Mark& mark, const Scene& scene, const Layout& layout, ServerId
         texts = {gets + " a second" + finishes, gets + "/s" + finishes, gets + "/s"};
     } else if (!share.empty()) {
         texts = {share};
-        if (id.index == 0) texts.insert(texts.begin(), share + " of requests");
+        ServerId first{};
+        while (first != id && !scene.usable(scene.believed(first), first))
+            ++first.index;
+        if (first == id) texts.insert(texts.begin(), share + " of requests");
     }
     const double size = layout.cell.height > largestDot ? size::body : size::small;
     const std::string text =
         firstThatFits(texts, layout.card.x - layout.servers.x - 8, size, Weight::semibold);
     if (text.empty()) return;
     mark.label("label", revealing("mean.SERVER", text),
-               {layout.queue.right() - 2, layout.queue.y - 9}, size, Weight::semibold,
-               isOverloaded || !scene.works(id) ? Ink::no : Ink::muted, Anchor::end);
+               {layout.queue.right() - 2, layout.queue.y - labelRise(layout)}, size,
+               Weight::semibold, isOverloaded || !scene.works(id) ? Ink::no : Ink::muted,
+               Anchor::end);
 }
 
-void addQueueNotes(Figure& figure, const Scene& scene, const Layout& layout, ServerId id) {
-    const std::uint32_t open = scene.after.server(id).conns;
-    Mark& mark = addMark(figure, {"requests", scene.name(id)}, Role::note, Layer::nodes,
-                         layout.offsetOf(id), "The requests at " + scene.label(id) + '.');
-    mark.add("area", Box{layout.queue, 5}, {});
-    if (layout.pitch.height >= minPitchForLabel) addLinkLabel(mark, scene, layout, id);
-    Mark& count = addMark(figure, {"connections", scene.name(id)}, Role::note, Layer::nodes,
-                          layout.offsetOf(id),
-                          revealing("active.SERVER", scene.label(id) + " has " +
-                                                         text::count(open, "open request") + '.'));
-    count.of = {"server", scene.name(id)};
-    count.add("area", Box{layout.card, 5}, {});
-    if (!layout.hasBars) return;
-    Rect bar = grown(layout.queue, -2);
-    bar.width *= std::min(1.0, open / static_cast<double>(layout.longest + layout.slots));
-    bar.x = layout.queue.right() - bar.width;
-    count.add("bar", Box{bar, 3}, filled(Ink::follower)).reveals = "active.SERVER";
+bool isSlow(const core::World& world, ServerId id) {
+    return world.cluster.machine(id).slow > world.server(id).speed;
 }
 
 // The service time or what is wrong, and then what sets the server apart in the pool.
@@ -109,9 +102,12 @@ std::vector<Phrase> smallCardNotes(const Scene& scene, ServerId id) {
         notes.push_back(revealing("state.SERVER", world.up(id) ? "hung" : "crashed"));
     } else if (world.settings.service) {
         notes.push_back(revealing("mean.SERVER", shortTime(meanServiceAt(world, id))));
+    } else if (world.cluster.machine(id).slow > 1) {
+        notes.push_back(revealing("mean.SERVER", slownessOf(world, id)));
     }
+    if (world.server(id).hasBrokenCheck) notes.push_back(revealing("state.SERVER", "bad check"));
     if (world.server(id).backup) notes.push_back(revealing("backup.SERVER", "backup"));
-    if (hasWeights(world) && core::readsConfiguredWeights(world.settings.policy))
+    if (hasWeights(world) && scene.shows("weights"))
         notes.push_back(
             revealing("weight.SERVER", "weight " + std::to_string(world.server(id).weight)));
     return notes;
@@ -121,13 +117,10 @@ void addSmallCard(Figure& figure, const Scene& scene, const Layout& layout, Serv
     constexpr double lineHeight = 14;
     const Rect card = moved(layout.card, layout.offsetOf(id));
     const bool works = scene.works(id);
-    const bool isSlow = scene.after.cluster.machine(id).slow > scene.after.server(id).speed;
-    const Ink trouble = isSlow || !works ? Ink::no : Ink::none;
+    const Ink trouble = isSlow(scene.after, id) || !works ? Ink::no : Ink::none;
     Mark& mark = addMark(figure, {"server", scene.name(id)}, Role::node, Layer::nodes,
                          card.corner(), describe(scene.after, id));
-    mark.add("body", Box{{0, 0, card.width, card.height}, std::min(9.0, card.height / 4)},
-             outlined(works ? Ink::panel : Ink::ground, trouble ? trouble : Ink::follower, 1.6,
-                      works ? Dash::solid : Dash::dashed));
+    addServerBody(mark, scene, id, {0, 0, card.width, card.height});
     const double side = layout.workers.height;
     for (std::size_t i = 0; i < layout.slots; ++i)
         mark.add("worker" + std::to_string(i),
@@ -135,7 +128,10 @@ void addSmallCard(Figure& figure, const Scene& scene, const Layout& layout, Serv
                  stroked(Ink::line, 0.06 * side));
     const bool isStacked = card.height >= minStackedCard;
     std::vector<Phrase> notes = smallCardNotes(scene, id);
-    notes.resize(std::min<std::size_t>(notes.size(), card.height >= 48 ? 2 : 1));
+    const std::size_t lines = card.height >= 48 ? 2 : 1;
+    if (notes.size() > lines && !trouble && scene.after.settings.service)
+        notes.erase(notes.begin());
+    notes.resize(std::min(notes.size(), lines));
     const double left = card.width - layout.nameWidth;
     const double size = isStacked ? size::heading : size::label;
     const double room = isStacked ? layout.nameWidth - 6 : layout.nameWidth - 52;
@@ -152,7 +148,83 @@ void addSmallCard(Figure& figure, const Scene& scene, const Layout& layout, Serv
     if (!works && isStacked) addCrashBadge(mark, {card.width - 3, 4}, 6, "state.SERVER");
 }
 
+// Requests that are sent one by one keep their numbers or their clients' names while those fit.
+void layOutQueueCells(Layout& layout, const Scene& scene, bool isNarrow) {
+    constexpr double pileWidth = 32;
+    constexpr double dot = 14;
+    const double pitch = layout.pitch.height;
+    const double right = layout.card.x - 5;
+    const double room = right - layout.servers.x - pileWidth;
+    const double rows = isNarrow && pitch >= minPitchForSlider ? 2 : 1;
+    const auto columnsOf = [&](Size cell) { return std::max(1.0, std::floor(room / cell.width)); };
+    const double share = pitch >= minPitchForLabel ? 0.44 : 0.8;
+    const double side = std::clamp(std::floor(share * pitch), dot, 24.0);
+    layout.cell = isNarrow ? Size{dot, dot} : Size{side, side};
+    if (!hasAutomaticTraffic(scene.after.settings)) {
+        const double name = layout.slots == 0 && side > largestDot ? clientNameWidth(scene) : 0;
+        const Size large{std::max(side, name + 12), side};
+        const bool fits = static_cast<double>(layout.longest) <= rows * columnsOf(large);
+        layout.cell = fits || name > 0 ? large : Size{dot, dot};
+    }
+    const Size size{columnsOf(layout.cell) * layout.cell.width, rows * layout.cell.height};
+    layout.queue = {right - size.width, layout.doorOf({}).y - size.height / 2, size.width,
+                    size.height};
+    // All digits are measured alike, so that no token is blank between numbered ones.
+    const std::string widest(std::to_string(scene.after.asked).size(), '2');
+    layout.hasNumbers = layout.cell.height >= 18 && textWidth(widest, size::small, Weight::bold) <=
+                                                        layout.cell.width * 0.86 - 4;
+}
+
 }  // namespace
+
+void addServerBody(Mark& mark, const Scene& scene, ServerId id, const Rect& rect) {
+    const Box body{rect, std::min(9.0, rect.height / 4)};
+    const bool works = scene.works(id);
+    mark.add("body", body,
+             works ? outlined(Ink::panel, Ink::follower, 1.6)
+                   : outlined(Ink::ground, Ink::no, 1.6, Dash::dashed));
+    if (works && isSlow(scene.after, id))
+        mark.add("slow", body, stroked(Ink::no, 1.8)).reveals = "mean.SERVER";
+}
+
+void addQueueNotes(Figure& figure, const Scene& scene, const Layout& layout, ServerId id,
+                   const core::Server& counts) {
+    Mark& mark = addMark(figure, {"requests", scene.name(id)}, Role::note, Layer::nodes,
+                         layout.offsetOf(id), "The requests at " + scene.label(id) + '.');
+    mark.add("area", Box{layout.queue, 5}, {});
+    if (layout.hasBars) {
+        Rect bar = grown(layout.queue, -2);
+        bar.width *=
+            std::min(1.0, counts.conns / static_cast<double>(layout.longest + layout.slots));
+        bar.x = layout.queue.right() - bar.width;
+        mark.add("bar", Box{bar, 3}, filled(Ink::follower)).reveals = "active.SERVER";
+    }
+    const bool hasLabel = layout.pitch.height >= minPitchForLabel;
+    if (hasLabel && hasAutomaticTraffic(scene.after.settings)) {
+        addLinkLabel(mark, scene, layout, id);
+    } else if (hasLabel && scene.shows("shares")) {
+        addMuted(mark, "counts",
+                 countsText(scene, counts, layout.card.x - layout.servers.x - 8, ""),
+                 {layout.queue.right() - 2, layout.queue.y - labelRise(layout)}, Anchor::end);
+    }
+    Mark& count = addMark(
+        figure, {"connections", scene.name(id)}, Role::note, Layer::nodes, layout.offsetOf(id),
+        revealing("active.SERVER",
+                  scene.label(id) + " has " + text::count(counts.conns, "open request") + '.'));
+    count.of = {"server", scene.name(id)};
+    if (layout.slots > 0) {
+        count.add("area", Box{layout.workers, 5}, {});
+        return;
+    }
+    // Without slots for its workers, a card says how many requests are open.
+    const std::string open = std::to_string(counts.conns);
+    const double room = layout.card.width - layout.nameWidth;
+    const bool isWide = textWidth(open + " open", size::small, Weight::semibold) <= room - 4;
+    if (!layout.hasBars) claimTotal(figure, count.id, {"open", scene.name(id)}, "text");
+    count.label("text", revealing("active.SERVER", isWide ? open + " open" : open),
+                {layout.card.x + 6, layout.card.center().y}, size::small, Weight::semibold,
+                Ink::text, Anchor::start);
+}
 
 Ink waitInk(const core::World& world, Duration waited) {
     constexpr Ink orange = Ink::series(1);
@@ -173,7 +245,6 @@ void fillServedToken(Mark& mark) {
 }
 
 void layOutLinkQueues(Layout& layout, const Scene& scene) {
-    constexpr double pileWidth = 32;
     const core::Settings& settings = scene.after.settings;
     const double pitch = layout.pitch.height;
     const double y = layout.doorOf({}).y;
@@ -188,32 +259,26 @@ void layOutLinkQueues(Layout& layout, const Scene& scene) {
         side >= std::min(24.0, height))
         layout.slots = settings.workers;
     const double slots = side * static_cast<double>(layout.slots);
-    const double width = std::max(slots, 10.0) + layout.nameWidth;
+    const double countWidth = isNarrow ? 26 : 54;
+    const double width = (layout.slots > 0 ? slots : countWidth) + layout.nameWidth;
     layout.card = {layout.servers.right() - width, y - height / 2, width, height};
     layout.workers = {layout.card.x, y - side / 2, slots, side};
-
-    const double share = pitch >= minPitchForLabel ? 0.44 : 0.62;
-    const double cell = isNarrow ? 14 : std::clamp(std::floor(share * pitch), 14.0, 28.0);
-    const double rows = isNarrow && pitch >= minPitchForSlider ? 2 : 1;
-    const double right = layout.card.x - 5;
-    const double columns = std::max(1.0, std::floor((right - layout.servers.x - pileWidth) / cell));
-    layout.cell = {cell, cell};
-    layout.queue = {right - columns * cell, y - rows * cell / 2, columns * cell, rows * cell};
-    layout.hasNumbers = cell >= 22;
     layout.longest = longestQueue(scene, layout.slots);
     layout.hasBars = layout.longest > maxQueuedTokens(scene.after);
+    layOutQueueCells(layout, scene, isNarrow);
 }
 
 void addLinkQueues(Figure& figure, const Scene& scene, const Layout& layout) {
     constexpr double labelWidth = 34;
     const bool hasSliders = layout.pitch.height >= minPitchForSlider &&
-                            scene.after.settings.service && scene.shows("speed");
+                            scene.after.settings.service && scene.shows("speed") &&
+                            (scene.view.controls || scene.view.needs.spareRoom);
     Mark labels = markAt("headings", Role::decoration, Layer::labels);
+    labels.reveals = "mean.SERVER";
     labels.add("area", Box{layout.card, 0}, {});
     for (std::size_t i = 0; i < scene.size(); ++i) {
         const ServerId id = serverAt(i);
         addSmallCard(figure, scene, layout, id);
-        addQueueNotes(figure, scene, layout, id);
         if (!hasSliders) continue;
         const Rect card = moved(layout.card, layout.offsetOf(id));
         const Rect track{card.x + labelWidth, card.bottom() + 3, card.width - labelWidth,

@@ -18,7 +18,7 @@ namespace core = lockstep::balance;
 
 enum class Outcome : std::uint8_t { finished, failed, timedOut, dropped, rejected };
 
-// One leg of a request's way: to the load balancer, to a server, back again, and into the plot.
+// One leg of a request's way: to the load balancer, to a server, back again, and to its end.
 struct Hop {
     enum class Kind : std::uint8_t { arrive, send, leave, answer, plot };
 
@@ -92,10 +92,8 @@ DrawPanel drawScene(ScenePointer scene, void (*add)(Figure&, const Scene&, const
 
 // A few servers each get a card. Many become a grid of tiles.
 struct Layout {
-    Rect area;               // without the plot
-    Rect plot;               // empty if there is none
-    Rect latencyBars;        // in place of the plot
-    bool hasFooter = false;  // below the cards
+    Rect area;         // without the latency bars
+    Rect latencyBars;  // empty if there are none
     Point clients;
     Point balancer;
     double radius = 0;
@@ -103,7 +101,8 @@ struct Layout {
     Size pitch;               // from one card or tile to the next
     std::size_t columns = 0;  // of tiles; 0 for cards
 
-    // The queues are on the links. A server's rectangle is then its queue and its small card.
+    // The full-size picture, as opposed to a frame, a miniature or tiles. A server's rectangle is
+    // its queue and its small card.
     bool hasLinkQueues = false;
     Rect card;  // the first small one
 
@@ -126,10 +125,6 @@ struct Layout {
     Point cardEdgeOf(ServerId id) const {
         return {hasLinkQueues ? card.x : servers.x, doorOf(id).y};
     }
-    // Of a server's link. With queues on the links, the other colors tell how long requests wait.
-    Ink inkOf(const Scene& scene, ServerId id) const {
-        return hasLinkQueues ? Ink::accent : scene.ink(id);
-    }
     // From the load balancer's center to the left edge of the servers.
     Path linkTo(double y) const;
 };
@@ -137,14 +132,22 @@ struct Layout {
 void addServersPanel(Figure& figure, const Scene& scene, const Rect& area);
 // Only the load balancer, its reasons, and its count of open requests for each server.
 void addDecisionPanel(Figure& figure, const Scene& scene, const Rect& area);
-// Small cards with their queues on the links, and the recent latencies.
-void addQueuesPanel(Figure& figure, const Scene& scene, const Rect& area);
 // Each client's server before and after the last change to the servers.
 void addClientMoves(Figure& figure, const Scene& scene, const Rect& area);
 void layOutCards(Layout& layout, const Scene& scene);
 void addCards(Figure& figure, const Scene& scene, const Layout& layout);
 void layOutLinkQueues(Layout& layout, const Scene& scene);
 void addLinkQueues(Figure& figure, const Scene& scene, const Layout& layout);
+// The labels of a server's queue, from the counts that the viewer has seen.
+void addQueueNotes(Figure& figure, const Scene& scene, const Layout& layout, ServerId id,
+                   const core::Server& counts);
+// As many counts as fit, such as "2 failed · 5 assigned". `lead` comes before the first.
+Phrase countsText(const Scene& scene, const core::Server& counts, double width, const char* lead);
+// With an algorithm that hashes the client, tokens are chips with the clients' names.
+double clientNameWidth(const Scene& scene);
+bool hasAutomaticTraffic(const core::Settings& settings);
+// A server's outline, which is red if the server is slow or does not work.
+void addServerBody(Mark& mark, const Scene& scene, ServerId id, const Rect& rect);
 // Neutral at first, then orange, and then red.
 Ink waitInk(const core::World& world, Duration waited);
 // Keeps a request in service a solid dot, with its remaining work as a thin arc around it.
@@ -163,17 +166,13 @@ struct TokenCount {
 };
 using TokenCounts = std::vector<TokenCount>;
 void addTraffic(Figure& figure, const Scene& scene, const Layout& layout);
-// A paused picture shows at the servers which health checks and which attempts have just failed.
+// A paused picture shows at the servers which checks and attempts have just failed or replied.
 void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout);
 bool wasWaiting(const core::World& before, ServerId id, core::RequestNumber request);
 // The counts on the cards.
 void addTrays(Figure& figure, const Scene& scene, const Layout& layout, const TokenCounts& tokens);
 void addSpread(Figure& figure, const Scene& scene, const Rect& area);
 
-// Returns the places of the dots whose replies are still on their way.
-inline constexpr double plotDot = 6;
-using PlotTargets = std::vector<std::pair<core::RequestNumber, Point>>;
-PlotTargets addLatencyPlot(Figure& figure, const Scene& scene, const Rect& area);
 void addLatencyBars(Figure& figure, const Scene& scene, const Rect& area);
 void addHistogramPanels(std::vector<Panel>& panels, const core::World& world);
 

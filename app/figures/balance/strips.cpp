@@ -19,7 +19,7 @@ constexpr double leastWidth = 32;
 constexpr Size stripSize{340, 68};
 
 // A request or an error counts when its token lands. A narrow panel keeps the median and the tail.
-std::vector<Note> totalsOf(const Scene& scene, bool isNarrow, bool hasPercentiles) {
+std::vector<Note> totalsOf(const Scene& scene, bool isNarrow) {
     const core::World& world = scene.after;
     std::uint64_t asked = world.asked;
     std::uint64_t failed = world.failed;
@@ -36,7 +36,7 @@ std::vector<Note> totalsOf(const Scene& scene, bool isNarrow, bool hasPercentile
     const auto addLatency = [&](const char* fact, int percent) {
         const auto time = world.latencies.percentile(percent);
         const std::string title = std::string(fact) + (isNarrow ? ": " : " overall: ");
-        if (hasPercentiles && time && time->count() > 0)
+        if (time && time->count() > 0)
             totals.push_back({title + shortTime(*time, 3), Ink::muted, fact});
     };
     if (rejected > 0)
@@ -186,7 +186,7 @@ void addLookup(Figure& figure, const Scene& scene, const Rect& area) {
 }
 
 void addTotalsRow(Figure& figure, const Scene& scene, const Rect& area) {
-    addTotals(figure, totalsOf(scene, area.width < 600, !findMark(figure, "latency")), area);
+    addTotals(figure, totalsOf(scene, area.width < 600), area);
 }
 
 ValueTable frameTotals(const core::World& world) {

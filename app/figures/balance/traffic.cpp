@@ -17,6 +17,7 @@ namespace {
 
 constexpr double travelingToken = 28;
 constexpr double fullSpeedToken = 13;
+constexpr double barToken = 6;
 constexpr double replyLane = 17;  // at full speed, this far beside the link
 constexpr double pillLane = 22;
 constexpr std::size_t fadingPlaces = 4;  // of a queue without a limit
@@ -24,7 +25,7 @@ constexpr std::size_t fadingPlaces = 4;  // of a queue without a limit
 // Rewinds the servers to where the moving steps found them, and then plays those steps.
 class Traffic {
 public:
-    Traffic(const Scene& scene, const Layout& layout, PlotTargets dots)
+    Traffic(const Scene& scene, const Layout& layout)
         : scene_(scene),
           world_(scene.after),
           layout_(layout),
@@ -35,7 +36,6 @@ public:
                             {layout.area.x + 12, layout.clients.y + layout.radius + 22,
                              layout.balancer.x - layout.area.x - 12, 32},
                             "ended"})),
-          dots_(std::move(dots)),
           hasTokens_(layout.hasCards() && !layout.hasBars) {
         if (hasTokens_) readOpenRequests();
         if (hasTokens_) rewind();
@@ -59,13 +59,12 @@ public:
     void draw(Figure& figure) const {
         std::size_t first = 0;
         flow_.draw(figure, [&](const std::vector<Occupancy>& places) {
-            if (layout_.hasCards() && !layout_.hasLinkQueues)
-                addTrays(figure, scene_, layout_, countsOf(places));
+            if (layout_.hasCards()) addTrays(figure, scene_, layout_, countsOf(places));
             first = figure.marks.size();
         });
         for (std::size_t i = first; i < figure.marks.size(); ++i) {
             Mark& mark = figure.marks[i];
-            if (layout_.hasLinkQueues) fillServedToken(mark);
+            fillServedToken(mark);
             if (mark.id.kind() == "queue" && mark.role == Role::note) {
                 mark.id = {"more", std::string(mark.id.name())};
                 claimMember(figure, mark.id, {"open", std::string(mark.id.name())}, "count");
@@ -205,10 +204,6 @@ private:
         return !scene_.isFullSpeed() || token == scene_.view.animation.followed;
     }
 
-    Ink inkAt(ServerId id, Duration waited = {}) const {
-        return layout_.hasLinkQueues ? waitInk(world_, waited) : scene_.ink(id);
-    }
-
     TokenLook lookOf(core::RequestNumber request, Ink ink, const std::string& state) const {
         const std::string number = std::to_string(request);
         TokenLook look{{"request", request}, {}, ink};
@@ -233,7 +228,7 @@ private:
 
     TokenLook restingLook(const Visit& visit, ServerId id) const {
         TokenLook look =
-            lookOf(visit.request, inkAt(id, visit.waited),
+            lookOf(visit.request, waitInk(world_, visit.waited),
                    (visit.isServed ? "is open at " : "is waiting at ") + scene_.label(id));
         look.of = {"server", scene_.name(id)};
         const bool hasSlot = visit.isServed && layout_.slots > 0;
@@ -252,12 +247,6 @@ private:
                 static_cast<drawing::Time>(scene_.isFullSpeed() ? serverDelay * 1e6 : 0);
             look.work = Countdown{visit.work->from + delay, visit.work->until + delay};
         }
-        const double seconds = static_cast<double>(visit.age.count()) / 1e6;
-        if (!visit.isServed && seconds >= 0.05 && seconds < 99 && isDetailed(look.id) &&
-            !layout_.hasLinkQueues && cell.width >= 30 && layout_.queue.height == cell.height &&
-            layout_.rectOf(id).height >= side + 30)
-            look.note =
-                revealing("mean.SERVER", text::decimal(seconds, seconds < 9.9 ? 1 : 0) + " s");
         return look;
     }
 
@@ -265,13 +254,10 @@ private:
         const char* const states[] = {"finished", "failed", "timed out",
                                       "was dropped because the queue was full",
                                       "was rejected because no server was available"};
-        TokenLook look = lookOf(
-            hop.request, hop.outcome == Outcome::rejected ? Ink::follower : inkAt(hop.server),
-            states[static_cast<std::size_t>(hop.outcome)]);
+        TokenLook look = lookOf(hop.request, hop.outcome == Outcome::finished ? Ink::yes : Ink::no,
+                                states[static_cast<std::size_t>(hop.outcome)]);
         look.fill = TokenLook::Fill::hollow;
         if (hop.outcome != Outcome::finished) look.badge = TokenLook::Badge::cross;
-        if (!layout_.hasLinkQueues) return look;
-        look.ink = hop.outcome == Outcome::finished ? Ink::yes : Ink::no;
         if (isPlotted(hop)) look.size = {fullSpeedToken, fullSpeedToken};
         return look;
     }
@@ -295,8 +281,7 @@ private:
     }
 
     bool isPlotted(const Hop& hop) const {
-        return hop.outcome == Outcome::finished &&
-               (layout_.hasLinkQueues || !layout_.plot.isEmpty());
+        return hop.outcome == Outcome::finished && !layout_.latencyBars.isEmpty();
     }
 
     std::vector<Point> wayTo(ServerId id, double lane) {
@@ -332,36 +317,21 @@ private:
         const Point exit = layout_.balancer + Point{-lane / 2, lane};
         if (hop.kind == Hop::Kind::answer)
             return flow_.move(step, {replyLook(hop), {balancer_}, home, hop.phase, {exit}});
-        if (scene_.view.needs.miniature) return;
-        if (!isPlotted(hop)) {
-            const double rank =
-                &step == &scene_.view.animation.steps.back() ? endedRank(hop, scene_.plan) : 0;
-            const MotionPhase phase{hop.phase.start, hop.phase.seconds / 2};
-            const Point corner{rim.x, flow_.place(ended_).area.center().y};
-            flow_.move(step, {replyLook(hop), home, {ended_, rank}, phase, {corner}});
-            if (scene_.isFullSpeed())
-                flow_.move(
-                    step,
-                    {replyLook(hop), {ended_, rank}, {ended_, rank}, phase.then(phase.seconds)});
-            return;
-        }
-        for (const auto& [request, dot] : dots_) {
-            if (request != hop.request) continue;
-            TokenLook look = replyLook(hop);
-            resize(look, look.size, {plotDot, plotDot}, std::pow(hop.phase.progress(step.age), 3));
-            // It falls in a curve, and lands on its stack from above.
-            const Path fall = Path{}.moveTo(rim).curveTo({rim.x, layout_.plot.y - 20},
-                                                         {dot.x, layout_.plot.y - 50}, dot);
+        if (scene_.view.needs.miniature || isPlotted(hop)) return;
+        const double rank =
+            &step == &scene_.view.animation.steps.back() ? endedRank(hop, scene_.plan) : 0;
+        const MotionPhase phase{hop.phase.start, hop.phase.seconds / 2};
+        const Point corner{rim.x, flow_.place(ended_).area.center().y};
+        flow_.move(step, {replyLook(hop), home, {ended_, rank}, phase, {corner}});
+        if (scene_.isFullSpeed())
             flow_.move(step,
-                       {look, home, {flow_.add(dot)}, hop.phase, outlinesOf(fall).front().points});
-        }
+                       {replyLook(hop), {ended_, rank}, {ended_, rank}, phase.then(phase.seconds)});
     }
 
     void send(const MovingStep& step, const Hop& hop) {
         Station& station = stationOf(hop.server);
         Visit* visit = hop.bounces ? nullptr : station.find(hop.request);
-        TokenLook look =
-            lookOf(hop.request, inkAt(hop.server), "goes to " + scene_.label(hop.server));
+        TokenLook look = lookOf(hop.request, Ink::follower, "goes to " + scene_.label(hop.server));
         if (visit) {
             visit->isPresent = true;
             station.serveNext();
@@ -370,11 +340,8 @@ private:
         }
         // It shrinks into a bar, and so keeps off the pill at the card's edge.
         if (layout_.hasBars && !hop.bounces)
-            resize(look, look.size, {plotDot, plotDot}, hop.phase.progress(step.age));
-        const bool hasPill =
-            !layout_.hasLinkQueues ||
-            (scene_.shows("scores") && world_.settings.policy > core::Policy::roundRobin);
-        const double lane = isDetailed(look.id) && hasPill ? laneBelowPill() : 0;
+            resize(look, look.size, {barToken, barToken}, hop.phase.progress(step.age));
+        const double lane = isDetailed(look.id) && scene_.shows("scores") ? laneBelowPill() : 0;
         flow_.move(step,
                    {look, {balancer_}, station.spotOf(visit), hop.phase, wayTo(hop.server, lane)});
     }
@@ -455,8 +422,7 @@ private:
     TokenFlow::PlaceIndex clients_;
     TokenFlow::PlaceIndex balancer_;
     TokenFlow::PlaceIndex ended_;  // below the clients, for results that are not plotted
-    PlotTargets dots_;
-    bool hasTokens_;  // at the servers
+    bool hasTokens_;               // at the servers
     std::map<std::uint16_t, Station> stations_;
     std::map<core::RequestNumber, Symbol> keys_;
 };
@@ -464,9 +430,7 @@ private:
 }  // namespace
 
 void addTraffic(Figure& figure, const Scene& scene, const Layout& layout) {
-    PlotTargets dots =
-        layout.plot.isEmpty() ? PlotTargets() : addLatencyPlot(figure, scene, layout.plot);
-    const Traffic traffic(scene, layout, std::move(dots));
+    const Traffic traffic(scene, layout);
     if (layout.hasCards() && !scene.isFullSpeed()) addVerdicts(figure, scene, layout);
     traffic.draw(figure);
 }
