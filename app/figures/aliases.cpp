@@ -190,7 +190,7 @@ struct PanelAlias {
 constexpr PanelAlias panelAliases[] = {
     {"", "roles", "cluster:still"},     {"", "terms", "logs:still"},
     {"detector", "details", "cluster"}, {"maelstrom", "details", "cluster"},
-    {"system", "cluster", "requests"},
+    {"system", "cluster", "requests"},  {"balance", "queues", "servers"},
 };
 
 std::string_view takeName(std::string_view& path) {

@@ -20,8 +20,7 @@ scenarios:
       add C
       run until picks.C = 1
       note "A **load balancer** spreads the new requests across three servers, so A's old queue can drain." at balancer show balancer hide rates why "Clients use one address, and the load balancer picks a server for each request."
-      run until queue.A = 0
-      run until picks.B > picks.C
+      run until picks.B = 10
       note "**Round robin** takes turns: A, B, C, then A again. B got this request, so C is next." at score/B show algorithm scores why "It remembers only its last pick, which makes it simple and fast."
       run until picks.B = picks.C and count(queue.* = 0) = 3
       note "Each server gets a third of the requests and keeps up. What if one slows down? Drag B's speed slider left." at B show rates capacity speed hide scores offer "Slow B down" why "Each server gets two requests a second, which is less than it can finish."

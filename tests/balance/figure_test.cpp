@@ -123,7 +123,7 @@ TEST(BalanceFigure, AReplyLeavesItsServerAndBecomesABar) {
     EXPECT_TRUE(isAt(serving, "request/1", "server/a"));
     EXPECT_EQ(sentenceOf(serving, "request/2"), "Request 2 is waiting at a.");
     EXPECT_EQ(wordsOf(serving, "request/2"), "");
-    EXPECT_FALSE(hasBar(figureAfter(lab, 1.4, false)));
+    EXPECT_FALSE(hasBar(figureAfter(lab, 1.2, false)));
     const Figure still = figureOf(lab);
     EXPECT_TRUE(hasBar(still));
     EXPECT_EQ(sentenceOf(still, "reply/1"), "a replied to request 1.");

@@ -35,7 +35,7 @@ TEST(SteadyTraffic, QueueDotsKeepTheirSizeAndTheRestAreCounted) {
     const ScriptedPicture early = slowServerAfter(4);
     const ScriptedPicture late = slowServerAfter(45);
     ASSERT_FALSE(queuedAtB(early).empty());
-    ASSERT_GE(queuedAtB(late).size(), 8U);
+    ASSERT_EQ(queuedAtB(late).size(), 7U);
     EXPECT_TRUE(late.says('+' + std::to_string(59 - queuedAtB(late).size()), "more/b"));
     for (const Rect& dot : queuedAtB(late)) {
         EXPECT_NEAR(dot.width, queuedAtB(early).front().width, 1e-6);

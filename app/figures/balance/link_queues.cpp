@@ -56,7 +56,9 @@ std::string recentShare(const Scene& scene, ServerId id) {
     return fmt::format("{:.0f}%", 100 * count / static_cast<double>(window));
 }
 
-double labelRise(const Layout& layout) { return layout.pitch.height >= minPitchForSlider ? 13 : 9; }
+double labelRise(const Layout& layout) {
+    return layout.pitch.height >= minPitchForSlider ? 13 : 11;
+}
 
 // Above the queue: an overload, or else the server's share, or else its spare capacity.
 void addLinkLabel(Mark& mark, const Scene& scene, const Layout& layout, ServerId id) {

@@ -186,6 +186,10 @@ void addLookup(Figure& figure, const Scene& scene, const Rect& area) {
 }
 
 void addTotalsRow(Figure& figure, const Scene& scene, const Rect& area) {
+    // More totals appear during a run, so the button that adds a server must not take their room.
+    if (scene.view.needs.addButton)
+        addMark(figure, "totals", Role::note, Layer::backdrop, {}, "The totals of this run.")
+            .add("area", Box{area, 5}, filled(Ink::ground));
     addTotals(figure, totalsOf(scene, area.width < 600), area);
 }
 
