@@ -991,6 +991,7 @@ answers:
     until: health.{server} != up and panic = off
     say: Server {server} has crashed, and the load balancer has taken it out of rotation for now.
     otherwise: Server {server} has crashed, but the load balancer still has it in rotation.
+    at: ["score/{server}", "{server}"]
     why: The load balancer finds out from failed requests or health checks. Without health checks, it tries the server again later, so more requests fail.
   - after: server.restarted
     wait-ms: 15000

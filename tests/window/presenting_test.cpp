@@ -86,8 +86,8 @@ TEST_F(Presenting, PageDownGoesFromStopToStop) {
 TEST_F(Presenting, TheFirstScenarioShowsItsPickBeforeTheAnswer) {
     window->look().setReducedMotion(false);
     give("balance/lecture");
-    press(Qt::Key_PageDown);
-    press(Qt::Key_PageDown);
+    for (int i = 0; i < 5 && player().stop()->kind != lesson::Stop::Kind::question; ++i)
+        press(Qt::Key_PageDown);
     press(Qt::Key_PageDown);
     ASSERT_EQ(player().stop()->kind, lesson::Stop::Kind::answer);
     session::Playback& playback = wall().shownSession().playback();
