@@ -81,6 +81,11 @@ constexpr ItemAlias mergers[] = {
     {"forwarded/*", {"link/$1", "server/$1"}},
     {"sent/*", {"request/$1", "balancer"}},
     {"totals", {"total/requests"}},
+    {"reply/*", {"request/$1", "latency"}},
+    {"latency/*", {"total/$1", "latency"}},
+    {"total/p50", {"latency"}},
+    {"total/p95", {"latency"}},
+    {"total/p99", {"latency"}},
 
     // breaker
     {"slot/*", {"reason"}},
@@ -186,7 +191,7 @@ struct PanelAlias {
 constexpr PanelAlias panelAliases[] = {
     {"", "roles", "cluster:still"},     {"", "terms", "logs:still"},
     {"detector", "details", "cluster"}, {"maelstrom", "details", "cluster"},
-    {"system", "cluster", "requests"},
+    {"system", "cluster", "requests"},  {"balance", "queues", "servers"},
 };
 
 std::string_view takeName(std::string_view& path) {
