@@ -5,7 +5,12 @@ scenarios:
     leads-to-course: yes
     description: A hanging service takes a whole shop down with it, until a circuit breaker stops the calls.
     chart: threads
-    actions: [fail, reset]
+    actions:
+      - {label: Hang Reviews, do: service 1000 s, when: dial.service != 1000 s}
+      - {label: Repair Reviews, do: service 200 ms, when: dial.service = 1000 s}
+      - {verb: checkout, label: Check out}
+      - {verb: fail, label: Fail a call, when: state != disabled}
+      - reset
     settings: [trip, wait, timeout]
     panels: [graph, states, calls]
     script: |
@@ -25,16 +30,16 @@ scenarios:
       disable
       run 500 ms
       expect calls != none and checkouts-running = 0
-      note "A shop's pages call its Reviews service. Each call holds one of the shop's six **threads** until it ends." at caller hide states history sliders total why "A thread that is waiting for a response can do nothing else."
+      note "To show a product page, the shop calls its Reviews service. Each call occupies one of six **threads** until the response arrives." at caller hide states history sliders total fallback why "A thread that is waiting for a response can do nothing else."
       run 1 s
       expect checkouts-running = 1
-      note "A checkout ($) needs a thread too, but it never calls Reviews." at shoppers offer "Make Reviews hang" why "All of the shop's requests share one pool of threads."
+      note "A checkout ($) needs one of the same threads, but it never calls Reviews." at caller offer "Make Reviews hang" why "All of the shop's requests share one pool of threads."
       run 500 ms
       expect checkouts-failed = 0
       service 1000 s
       run 5200 ms
       expect busy-threads = 6 and checkouts-running = 0 and checkouts-failed > 0 and failed > 0
-      note "Reviews hangs. Calls time out after 3 s, but new ones take their threads, so checkouts fail too: a **cascading failure**." at caller while "dial.service = 1000 s" why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
+      note "Reviews hangs, so each call holds its thread until a 3 s **timeout**. Checkouts find no free thread: a **cascading failure**." at caller show total while "dial.service = 1000 s" why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
       run 7300 ms
       service 200 ms
       run 7 s
@@ -45,35 +50,35 @@ scenarios:
       service 1000 s
       run 3380 ms
       expect state = closed and failures = 2
-      note "This time, the shop has a **circuit breaker**. It counts errors and timeouts in a row, and a success resets the count." at gate over beside "With only a timeout" why "The breaker is code inside the shop. It knows nothing about Reviews except how its calls end."
+      note "A **circuit breaker** stops calls to a failing service. While **closed**, it lets calls through and counts failures." at gate over hide timeout beside "With only a timeout" why "The breaker is code inside the shop. It counts errors and timeouts in a row, and a success resets the count."
       run until state = open
       run 1500 ms
       expect state = open and rejected > 0
-      note "The third failure **trips** the breaker. It is now **open**, so new calls **fail fast** instead of waiting for Reviews." at gate beside "With only a timeout" why "As in an electrical circuit, open means that nothing gets through. Calls that were already sent must still time out."
-      run 1800 ms
-      expect calls = none and fallbacks > 0 and checkouts-failed = 4
-      note "The threads are free again, so checkouts succeed. Pages use a **fallback**: they show cached reviews." at caller beside "With only a timeout" why "A rejected call releases its thread at once. Reviews also gets no load while it recovers."
+      note "The third failure **trips** the breaker, which opens like a switch. New calls **fail fast** instead of holding threads." at gate beside "With only a timeout" why "As in an electrical circuit, open means that nothing gets through. Calls that were already sent must still time out."
+      run until calls = none and checkouts-running = 1
+      expect state = open and fallbacks > 0 and checkouts-failed = 4
+      note "Reviews still hangs, but checkouts find free threads again. Product pages show cached reviews as a **fallback**." at caller show fallback beside "With only a timeout" why "A rejected call releases its thread at once. Reviews also gets no load while it recovers."
       run until state = half-open
       run 150 ms
       expect state = half-open and probes = 1
-      note "After 5 s, the breaker becomes **half-open**. One call, the **probe**, tests Reviews while the rest still fail fast." at gate beside "With only a timeout" why "Only a real call can show whether Reviews is back, and a single call risks only one thread."
+      note "After 5 s, the breaker becomes **half-open**. It lets one call, the **probe**, test Reviews." at gate beside "With only a timeout" why "Only a real call can show whether Reviews is back. The other calls still fail fast, so just one thread is at risk."
       run until state = open
       run 150 ms
       expect openings = 2
-      note "The probe times out, so the breaker opens for another 5 s." at gate beside "With only a timeout" offer "Repair Reviews" why "A failed probe suggests that the outage is not over."
+      note "The probe times out, so the breaker opens for another 5 s. Only one thread had to wait." at gate beside "With only a timeout" offer "Repair Reviews" why "A failed probe suggests that the outage is not over."
       run 816244 us
       service 200 ms
       expect rejected = 67
       run 3 s
       expect state = open and rejected = 88
-      note "Reviews has recovered, but the breaker cannot know that yet. This is its cost: it has rejected 21 calls that would have succeeded." at gate beside "With only a timeout" why "A shorter wait would notice the recovery sooner, but would send more probes during an outage."
+      note "Reviews has recovered, but the breaker rejects calls until its next probe. That is its cost: 21 needless rejections so far." at gate beside "With only a timeout" why "A shorter wait would notice the recovery sooner, but would send more probes during an outage."
       run until state = closed
       note "The next probe succeeds, so the breaker **closes**, and pages get fresh reviews again." at gate beside "With only a timeout" why "Nobody had to tell the breaker about the outage or the recovery."
       run 1 s
       expect checkouts-failed = 4
-      note "The outage and the shoppers were the same. With only a timeout, 20 checkouts failed. With a breaker too, only 4 did." at caller show total beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
+      note "In the same outage, 20 checkouts failed without a breaker. With one, only 4 failed." at failed-checkouts beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
       run 500 ms
-      note "These are its three states. Try the sliders." at gate show states history sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
+      note "The breaker moves among these three states. Drag the errors slider: can you make the breaker open and close over and over?" at "state/closed" show states sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
@@ -201,7 +206,7 @@ scenarios:
       threads 4
       arrivals 4
       service 1000 s
-      note "This dependency accepts calls but does not respond. The caller has four threads, and no **timeout**." at caller why "Each call holds a thread until it ends."
+      note "This dependency accepts calls but does not respond. The caller has four threads, and no **timeout**." at threads why "Each call holds a thread until it ends."
       run until passed = 4
       expect failed = 0
       note "Four calls are waiting for a response, and each one holds a thread." at threads why "Without a timeout, a call waits for as long as the dependency takes."
@@ -259,9 +264,9 @@ scenarios:
       note "With **adaptive throttling**, the caller rejects many calls itself, which spares the overloaded dependency." at gate try "raise the capacity" "capacity 20" why "The caller sends about two calls for each one that the dependency has recently accepted."
 actions:
   - verb: succeed
-    label: Successful call
+    label: Send a good call
   - verb: fail
-    label: Failed call
+    label: Fail a call
   - verb: down
     label: Stop the dependency
     when: dependency != down
@@ -393,6 +398,10 @@ settings:
   - name: service
     label: Response time
     tooltip: How long the dependency takes to respond. With none, you finish each call yourself.
+    changes:
+      - {to: 1000 s, say: "The dependency hangs: it accepts calls, but does not respond.", label: Hang begins}
+      - {to: none, say: Each new call now stays in progress until you finish it or it times out.}
+      - {say: "The dependency now responds in {value}."}
   - name: capacity
     label: Host capacity
     tooltip: How many calls a host can handle at once. Additional calls fail immediately.
@@ -874,6 +883,56 @@ answers:
     say: No calls arrive automatically, so make some yourself to see what happens.
     why: For steady traffic, set the number of calls per second.
     at: caller
+  - after: dial.turned
+    if: event.dial = service and dial.service = 1000 s and dial.timeout != none and dial.throttle = none and dial.scope = service and dial.callers = 1 and dependency = up and state = closed
+    wait-ms: 15000
+    until: state = open
+    tone: trouble
+    say: The dependency hangs, so calls time out until the breaker trips. New calls now fail fast.
+    otherwise: The dependency hangs, but too few calls have timed out to trip the breaker.
+    why: The breaker is not told about an outage. It opens once the failures meet its trip rule.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = service and dial.service = 1000 s and dial.callers = 1 and dependency = up and count(state.* != disabled) = 0 and dial.threads != none
+    wait-ms: 10000
+    until: last = starved
+    tone: trouble
+    say: The dependency hangs, and no breaker stops the calls, so they use up every thread.
+    otherwise: The dependency hangs, so each call holds its thread, but the pool has not run out.
+    why: A thread is freed only when its call finishes or times out.
+    at: [threads, caller]
+  - after: dial.turned
+    if: event.dial = service and dial.service = 1000 s and dial.throttle = none and dial.scope = service and dial.callers = 1 and dependency = up and state = open
+    say: The dependency hangs, but no new call waits for it, because the breaker is already open.
+    why: The breaker finds out only when its wait ends and it lets a test call through.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = service and dial.service != 1000 s and dial.throttle = none and dial.scope = service and dial.callers = 1 and dependency = up and (state = open or state = half-open) and flaws = none
+    wait-ms: 20000
+    until: state = closed
+    tone: recovery
+    say: The dependency has recovered. A probe gets its response in time, so the breaker closes and calls flow again.
+    otherwise: The breaker has not closed, because the dependency has not passed a test yet.
+    why: The breaker is not told about a recovery. It finds out from a test call, or probe, after its wait.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = service and dial.service = 200 ms and dial.errors = 0 % and dial.throttle = none and dial.scope = service and dial.callers = 1 and dependency = up and state = closed and flaws = none
+    wait-ms: 20000
+    until: state = closed and calls = none and failures = 0 and last = passed
+    tone: recovery
+    say: The dependency is healthy, so calls succeed and the breaker is closed.
+    otherwise: The dependency now responds to new calls in 200 ms.
+    why: A call that began earlier keeps its thread until it finishes or times out.
+    at: [gate, reason]
+  - after: dial.turned
+    if: event.dial = service and dial.service = 200 ms and dial.throttle = none and dial.callers = 1 and dependency = up and count(state.* != disabled) = 0
+    wait-ms: 10000
+    until: calls = none and last = passed
+    tone: recovery
+    say: The dependency responds quickly, and no call is stuck holding a thread.
+    otherwise: The dependency now responds to new calls in 200 ms.
+    why: A call that began earlier keeps its thread until it finishes or times out.
+    at: [threads, caller]
   - after: dial.turned
     if: event.dial = threads
     wait-ms: 5000

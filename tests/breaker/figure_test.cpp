@@ -290,7 +290,7 @@ TEST(BreakerFigure, TheCallerShowsNoOlderResultWhileALaterCallFails) {
 TEST(BreakerFigure, StuckCallsAreLoadAndSimultaneousCallsAllShow) {
     Lab lab("topic breaker\nthreads 2\narrivals 1\nservice 1000 s\nfail\nfail\nfail\ncall\ncall");
     const Figure figure = figureOf(lab);
-    EXPECT_EQ(labelOf(figure, "server/dependency"), "Dependency stalled");
+    EXPECT_EQ(labelOf(figure, "server/dependency"), "Dependency hanging");
     EXPECT_EQ(labelOf(figure, "load"), "2 calls waiting");
     EXPECT_GE(distance(mark(figure, "call/1").place, mark(figure, "call/3").place), 12);
 }
@@ -313,8 +313,8 @@ TEST(BreakerFigure, AnOpenQuestionHidesThresholdsAndCounts) {
         EXPECT_THAT(allText({drawing::everyFact}), ::testing::Not(::testing::HasSubstr(answer)));
     }
     // Plain state stays visible unless the question hides it by name.
-    EXPECT_THAT(allText({drawing::everyFact}), ::testing::HasSubstr("1 of 4 threads"));
-    EXPECT_THAT(allText({"calls"}), ::testing::Not(::testing::HasSubstr("1 of 4 threads")));
+    EXPECT_THAT(allText({drawing::everyFact}), ::testing::HasSubstr("3 threads free"));
+    EXPECT_THAT(allText({"calls"}), ::testing::Not(::testing::HasSubstr("3 threads free")));
 }
 
 TEST(BreakerFigure, NothingLeavesThePicture) {
@@ -356,6 +356,29 @@ TEST(BreakerFigure, TheStripShowsStatesThatNoCallSaw) {
     EXPECT_EQ(statesInStrip("succeed\nopen\nreset\nsucceed"), "closed forced closed ");
     EXPECT_EQ(statesInStrip("automatic-half-open on\nfail\nrun 3 s\nreset\nsucceed"),
               "closed open half-open closed ");
+}
+
+TEST(BreakerFigure, ASingleCallerEnclosesItsThreadsAndBreakers) {
+    for (const std::string hosts : {"", "servers a b\nscope host\n"}) {
+        Lab lab("topic breaker\nthreads 4\n" + hosts + "succeed\ncall");
+        for (const drawing::Size size : {figures::slideDiagramSize, {960, 640}}) {
+            const Figure figure = figureOf(lab, size);
+            const drawing::Rect outline = boundsOf(mark(figure, "caller/outline"));
+            for (const char* id :
+                 {"caller", "threads", "thread/0", "result", hosts.empty() ? "gate" : "gate/b"})
+                EXPECT_TRUE(contains(outline, boundsOf(mark(figure, id)))) << hosts << id;
+        }
+    }
+}
+
+TEST(BreakerFigure, ResultsThatLagAtFullSpeedDoNotFillTheShop) {
+    Lab lab("topic breaker\nthreads 1\ncheckouts 0.001\ncall\nfinish 1");
+    const Timeline& run = lab.timeline();
+    const figures::MovingStep step{
+        run.step(), run.time(), std::make_shared<const Events>(run.events()), false, 1, 0.1};
+    const Figure figure = figureOf(lab, {1200, 640}, {{step}});
+    EXPECT_EQ(labelOf(figure, "threads"), "1 thread free");
+    EXPECT_EQ(labelOf(figure, "shoppers"), "Shoppers checking out");
 }
 
 TEST(BreakerFigure, TheShopHoldsItsThreadsAndItsBreaker) {

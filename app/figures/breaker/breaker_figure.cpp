@@ -169,7 +169,8 @@ void addTo(FigureCatalog& catalog) {
                  .drawsBlanks = true,
                  .timeStep = timeStep,
                  .followsClock = true,
-                 .notation = {statesNotation, historyNotation, slidersNotation, totalNotation}});
+                 .notation = {statesNotation, historyNotation, slidersNotation, totalNotation,
+                              timeoutNotation, fallbackNotation}});
 }
 
 }  // namespace lockstep::figures::breaker

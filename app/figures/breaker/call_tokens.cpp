@@ -129,10 +129,11 @@ private:
         if (entry.kind != Kind::rejected)
             return between(wiring_.caller, lane.inboundBend, std::min(0.9, 95 / wiring_.wire));
         const bool isFanned = lane.gate.wireY != wiring_.caller.y;
-        const double drop = queues_.size() > 3       ? 8
-                            : wiring_.hasCallerNotes ? -36
-                            : isFanned               ? 24
-                                                     : 32;
+        const double drop = queues_.size() > 3            ? 8
+                            : wiring_.hasCallerNotes      ? -36
+                            : isFanned                    ? 24
+                            : scene_.world.around.threads ? 25
+                                                          : 32;
         return lane.gate.entrance() +
                Point{-std::clamp(0.55 * wiring_.wire, 27.0, isFanned ? 32.0 : 54.0), drop};
     }

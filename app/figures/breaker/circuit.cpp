@@ -68,13 +68,19 @@ Gate gateShape(const Scene& scene, double width) {
 
 // A frame or lane has the breaker's name inside its box.
 double nameHeight(const Scene& scene) {
-    return scene.view.needs.miniature ? 0 : scene.view.needs.still ? 5 : 20;
+    return scene.view.needs.miniature ? 0 : scene.view.needs.still ? 5 : 26;
+}
+
+double minCallerWidth(const Scene& scene) {
+    return std::clamp(textWidth(callerLabel(scene), size::small, Weight::bold) + 10,
+                      2 * minCallerRadius,
+                      scene.world.around.callers == 1 ? 96 : 2 * minCallerRadius);
 }
 
 // A frame leaves the rule to its caption, unless it must say which breaker is meant.
 double ruleHeight(const Scene& scene) {
     if (scene.view.needs.miniature) return 0;
-    return scene.view.needs.still && !scene.many() ? 2 : 20;
+    return scene.view.needs.still && !scene.many() ? 5 : 20;
 }
 
 double circuitHeight(const Scene& scene) {
@@ -83,13 +89,14 @@ double circuitHeight(const Scene& scene) {
     const double hosts = rows * (hasFlatHosts(scene) ? 26 : 44);
     const bool hasNotes = scene.world.around.threads || scene.world.around.fallback;
     if (scene.view.needs.miniature)
-        return std::max({gate, hosts, hasNotes && hasGatePerHost(scene) ? 134.0 : 92.0});
-    if (hasGatePerHost(scene)) return std::max(160.0, rows * (gate + 6)) + ruleHeight(scene);
+        return std::max({gate + 8, hosts, hasNotes && hasGatePerHost(scene) ? 134.0 : 92.0});
+    if (hasGatePerHost(scene))
+        return std::max(hasNotes ? 172.0 : 164.0, rows * (gate + 6) + 4) + ruleHeight(scene);
     return std::max({nameHeight(scene) + gate, hosts, hasNotes ? 134.0 : 0}) + ruleHeight(scene);
 }
 
 Size rowSize(const Scene& scene) {
-    return {2 * (minCallerRadius + minMiddle(scene).wire + 1) + minMiddle(scene).gate +
+    return {minCallerWidth(scene) + 2 * (minMiddle(scene).wire + 1) + minMiddle(scene).gate +
                 hostWidth(scene),
             circuitHeight(scene)};
 }
@@ -131,7 +138,7 @@ public:
     }
 
     void draw() {
-        addCaller();
+        const bool hasNotes = addCaller(figure_, scene_, callerPlace());
         for (std::size_t row = 0; row < lanes_.size(); ++row) {
             addWires(row);
             if (row == 0 || hasGatePerHost(scene_))
@@ -139,8 +146,6 @@ public:
             addHost(row);
         }
         if (scene_.view.needs.blanks) return;
-        const bool hasNotes = addCallerNotes();
-        if (!isLowCircuit(scene_)) addResult();
         if (lanes_.size() == 1) addLoad();
         if (scene_.view.needs.still ? scene_.many() : !scene_.view.needs.miniature) addRule();
         Wiring wiring{caller_, lanes_, wire_, area_.y + nameHeight(scene_), hasNotes};
@@ -150,19 +155,24 @@ public:
 
 private:
     void layOutRow() {
-        const double left = area_.x + 2 * radius_ + 1;
+        double left = area_.x + std::max(2 * radius_, minCallerWidth(scene_)) + 1;
         const double right = area_.right() - hostWidth_ - 1;
         const double share = scene_.countsInARow() || scene_.view.needs.miniature ? 0.36 : 0.5;
         Gate gate =
             gateShape(scene_, std::clamp(share * (right - left), minMiddle(scene_).gate, 280.0));
+        // The threads get a share of the wires' spare length.
+        if (isBoxed() && world_.around.threads)
+            left += std::clamp(0.4 * (right - left - gate.box.width - 2 * minMiddle(scene_).wire),
+                               0.0, 52.0);
         wire_ = (right - left - gate.box.width) / 2;
         const std::size_t rows = hostRows(scene_);
         const double height = area_.height - ruleHeight(scene_);
-        const double pitch = height / static_cast<double>(rows);
+        const double inset = hasGatePerHost(scene_) && !scene_.view.needs.miniature ? 2 : 0;
+        const double pitch = (height - 2 * inset) / static_cast<double>(rows);
         const double above = gate.wireY;
         gate.box.x = left + wire_;
         for (std::size_t row = 0; row < rows; ++row) {
-            const double middle = area_.y + pitch * (static_cast<double>(row) + 0.5);
+            const double middle = area_.y + inset + pitch * (static_cast<double>(row) + 0.5);
             gate.box.y = hasGatePerHost(scene_)
                              ? middle - gate.box.height / 2
                              : area_.y + (height + nameHeight(scene_) - gate.box.height) / 2;
@@ -229,115 +239,28 @@ private:
     // Of a single host.
     double hostHeight() const { return isLowCircuit(scene_) ? lowHostHeight : hostWidth_; }
 
-    std::size_t threadLimit() const {
-        return std::size_t{world_.around.threads.value_or(0)} * world_.around.callers;
-    }
+    bool isBoxed() const { return world_.around.callers == 1 && !isStacked_; }
 
-    void addCaller() {
-        const std::uint32_t callers = world_.around.callers;
-        GraphNode node{caller_ - Point{radius_, 0}, radius_,
-                       labelOr(*world_.setup, "caller", callers == 1 ? "Caller" : "Callers")};
-        if (callers > 1) node.state = "× " + std::to_string(callers);
-        if (threadLimit() > 0 && world_.calls.size() >= threadLimit() &&
-            !scene_.view.needs.blanks) {
-            node.state = revealing("calls", "blocked");
-            node.ink = Ink::no;
+    // A breaker is code inside its caller, so a single caller's box encloses it.
+    CallerPlace callerPlace() const {
+        const double notes =
+            std::min(caller_.x - area_.x + wire_ - 8, scene_.view.needs.miniature ? 88.0 : 140.0);
+        if (!isBoxed())
+            return {around(caller_ - Point{radius_, 0}, {2 * radius_, 2 * radius_}), {}, notes};
+        const Rect& gate = lanes_.front().gate.box;
+        const bool isLow = isLowCircuit(scene_);
+        const double margin = isLow ? 3.5 : 5;
+        double top = gate.y - (isLow ? margin : nameHeight(scene_) - 1);
+        double bottom = gate.bottom() + margin;
+        const bool hasCache = world_.around.fallback && !world_.around.threads;
+        if (hasGatePerHost(scene_) || (scene_.view.needs.still && hasCache)) {
+            top = area_.y + 0.5;
+            bottom = area_.bottom() - ruleHeight(scene_) - 0.5;
         }
-        addNode(figure_, "caller", node, node.name + '.');
-    }
-
-    // The latest result once it has reached the caller, and how long the caller waited for it.
-    void addResult() {
-        const core::CallLog& log = scene_.log;
-        const auto hasOutcome = [&](std::size_t i) {
-            return log[i].call != 0 && log[i].kind != Kind::passed &&
-                   (!scene_.view.animation.isFullSpeed || scene_.isSampled(log[i].call));
-        };
-        std::size_t i = log.end();
-        while (i > log.first() && !hasOutcome(i - 1))
-            --i;
-        if (i == log.first() || scene_.progress(i - 1, &Motion::onward) < 1) return;
-        const Entry& entry = log[--i];
-        while (i > log.first() && (log[i].call != entry.call || !log[i].begins()))
-            --i;
-        // A slow or late call that is made manually takes no simulated time.
-        const Duration waited = entry.at - log[i].at;
-        const bool isTimed = log[i].call == entry.call && log[i].begins() &&
-                             (waited.count() > 0 || (entry.kind != Kind::slow && !entry.isLate));
-        const std::string time =
-            waited.count() > 0 ? (hasGatePerHost(scene_) ? "in " : "after ") + shortTime(waited)
-                               : "at once";
-        const char* fact = entry.kind == Kind::timedOut ? "dial.timeout" : "dial.service";
-        const Phrase wait = revealing(fact, isTimed ? time : "");
-        const char* word = entry.usedFallback ? "fallback" : outcomeOf(entry.kind).word;
-        if (!entry.usedFallback && (entry.kind == Kind::failed || entry.kind == Kind::starved))
-            word = "error";
-        Mark& mark = addMark(figure_, "result", Role::note, {area_.x, caller_.y - radius_ - 25},
-                             std::string("The caller's last result: ") + word + ' ' + wait + '.');
-        mark.reveals = "last";
-        addSign(mark, entry.kind, {7, 0}, 6);
-        if (scene_.showsNumber(entry.call))
-            mark.label("call", "Call " + std::to_string(entry.call), {0, -15}, size::small,
-                       Weight::medium, Ink::muted, Anchor::start);
-        mark.label("word", word, {16, 0}, size::small, Weight::bold, Ink::text, Anchor::start);
-        mark.label("wait", wait, {0, 14}, size::small, Weight::medium, Ink::text, Anchor::start);
-    }
-
-    // One box for each thread, or else the fallback's cache. Returns whether there is either.
-    bool addCallerNotes() {
-        const std::vector<core::CallNumber> calls = scene_.callsWithThreads(threadLimit());
-        const std::size_t busy = calls.size();
-        // Without a limit, the boxes are only there to end manual calls.
-        const bool isManual = !world_.around.arrivals && !scene_.view.needs.still;
-        const std::size_t all =
-            threadLimit() == 0 && isManual && !world_.calls.empty() ? busy : threadLimit();
-        const Rect row{
-            area_.x, caller_.y + radius_ + 6,
-            std::min(2 * radius_ + wire_ - 8, scene_.view.needs.miniature ? 88.0 : 140.0), 22};
-        if (all == 0 && world_.around.fallback) {
-            const auto at = scene_.cachedAt();
-            const Phrase age =
-                revealing("age", at ? shortTime(scene_.now - *at) + " old" : "none", "?");
-            Mark& mark =
-                addMark(figure_, "cache", Role::note, row.corner(), "Cached response: " + age);
-            addMuted(mark, "title", "cached response", {0, 10}, Anchor::start);
-            mark.label("age", age, {0, 24}, size::small, Weight::semibold, Ink::text,
-                       Anchor::start);
-        }
-        const Rect body{area_.x, caller_.y - radius_, 2 * radius_, 2 * radius_};
-        if (all == 0 && busy > 0) addAlias(figure_, "threads", body, "calls");
-        if (all == 0) return world_.around.fallback;
-        const Phrase note = revealing(
-            "calls", threadLimit() > 0 ? fmt::format("{} of {}", busy, text::count(all, "thread"))
-                                       : text::count(busy, "thread"));
-        Mark& mark =
-            addMark(figure_, "threads", Role::note, Layer::nodes, {}, "Busy: " + note + '.');
-        const std::size_t pools = threadLimit() > 0 ? world_.around.callers : 1;
-        addMuted(mark, "note", note, {row.x, row.bottom() + 9}, Anchor::start);
-        if (!scene_.view.needs.miniature)
-            addMuted(mark, "busy", pools > 1 ? fmt::format("busy, in {} pools", pools) : "busy",
-                     {row.x, row.bottom() + 22}, Anchor::start)
-                .reveals = "calls";
-        const CountGrid grid({row, busy, {11, 11}, {22, 22}, CountAlign::left, threadLimit()});
-        if (grid.places() < threadLimit()) {
-            addMeter(mark, {static_cast<double>(busy) / static_cast<double>(all)}, grown(row, -3),
-                     "calls");
-            return true;
-        }
-        grid.addRest(mark);
-        for (std::size_t i = 0; i < grid.shown(); ++i) {
-            const std::string call = calls[i] ? std::to_string(calls[i]) : "$";
-            Mark& thread =
-                addMark(figure_, {"thread", i}, Role::entry, grid.center(i),
-                        revealing("calls", calls[i] ? "A thread is waiting for call " + call + '.'
-                                                    : "A thread is running a checkout."));
-            thread.add("slot", Box{grown(around({}, grid.cell()), -1.5), 3},
-                       outlined(Ink::request.soft(), Ink::request, 1.4));
-            if (scene_.showsNumber(calls[i]) && call.size() <= 2 && grid.cell().width >= 19)
-                thread.label("call", call, {}, size::small, Weight::semibold, Ink::text).reveals =
-                    "calls";
-        }
-        return true;
+        const double height = scene_.view.needs.miniature ? 36 : 2 * minCallerRadius;
+        return {{area_.x, caller_.y - height / 2, caller_.x - area_.x, height},
+                Rect{area_.x + 1, top, gate.right() + margin - area_.x - 1, bottom - top},
+                notes};
     }
 
     void addHost(std::size_t row) {
@@ -399,7 +322,8 @@ private:
                                      ? "load: " + text::count(std::llround(rate), "call") + "/s"
                                  : held > 0 ? "busy"
                                             : "no load";
-        const std::size_t limit = capacity.value_or(threadLimit() > 0 ? threadLimit() : 10);
+        const std::size_t threads = threadLimitOf(scene_);
+        const std::size_t limit = capacity.value_or(threads > 0 ? threads : 10);
         const double share = capacity || isHolding
                                  ? static_cast<double>(held) / static_cast<double>(limit)
                                  : rate / (1.5 * scene_.callsPerSecond() + 1);
@@ -432,7 +356,7 @@ private:
         const double x = std::max(
             area_.x + half, std::min(lanes_.front().gate.box.center().x, area_.right() - half));
         Mark& mark = addMark(figure_, isInTray ? ItemId("reason", "rule") : ItemId("reason"),
-                             Role::note, {x, area_.bottom() - 7}, rule);
+                             Role::note, {x, area_.bottom() - 6.5}, rule);
         mark.reveals = "state";
         if (2 * half <= area_.width) addMuted(mark, "rule", rule, {}).reveals = neededFact;
     }

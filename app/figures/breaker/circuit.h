@@ -10,6 +10,24 @@
 
 namespace lockstep::figures::breaker {
 
+struct CallerPlace {
+    Rect body;                    // its wire begins in the middle of the right side
+    std::optional<Rect> outline;  // around a single caller and its breakers
+    double notesWidth = 0;
+};
+// Returns whether it has notes below its wire.
+bool addCaller(Figure& figure, const Scene& scene, const CallerPlace& place);
+std::string callerLabel(const Scene& scene);
+// Of all callers together, or 0 without a limit.
+std::size_t threadLimitOf(const Scene& scene);
+std::string freeThreadsText(std::size_t free, bool isWide);
+// Without a capacity if there are too many to draw.
+TokenPlace threadSlots(std::size_t slots, const Rect& pool, double maxCell);
+inline Ink checkoutInk() { return Ink::series(2); }
+
+// The state and what it means for calls, because newcomers read "closed" as "blocked".
+Phrase stateLabelOf(const Scene& scene, std::size_t guard);
+
 // One breaker's box, or one for all of them. The wire runs above the tray, which holds the window.
 struct Gate {
     Rect box;

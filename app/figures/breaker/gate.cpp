@@ -84,18 +84,18 @@ private:
             shown_.change ? scene_.progress(*shown_.change, &Motion::effect) : 1;
         const Ink ink = hasState ? inkOf(state_) : Ink::follower;
         const std::string_view fact = scene_.many() ? "state.BREAKER" : "state";
-        const std::string name =
-            !gate_.guard
-                ? text::count(scene_.breakers.size(), scene_.throttles() ? "throttle" : "breaker")
-            : scene_.many() ? "The breaker for " + scene_.hostLabel(serverAt(guard_))
-                            : labelOr(*scene_.world.setup, "breaker",
-                                      scene_.throttles() ? "Throttle" : "Breaker");
+        std::string name = !gate_.guard    ? text::count(scene_.breakers.size(),
+                                                      scene_.throttles() ? "throttle" : "breaker")
+                           : scene_.many() ? "The breaker for " + scene_.hostLabel(serverAt(guard_))
+                                           : labelOr(*scene_.world.setup, "breaker",
+                                                     scene_.throttles() ? "Throttle" : "Breaker");
         const std::string status = hasState ? core::stateText(state_) : "adaptive";
         const Point origin{gate_.box.center().x, gate_.wireY};
         const Rect box = moved(gate_.box, origin * -1);
         const double nameWidth = textWidth(name, size::label, Weight::bold) + 8;
         const Rect menuRow{gate_.box.x + nameWidth, gate_.box.y - 21, box.width - nameWidth, 18};
         const double menuWidth = isLarge_ ? addTripMenu(figure_, scene_, menuRow) : 0;
+        if (isLarge_ && menuWidth == 0 && name == "Breaker") name = "Circuit breaker";
         Mark& mark = addMark(figure_, id_, Role::node, Layer::nodes, origin,
                              name + revealing(fact, gate_.guard ? ": " + status : "") + '.');
         mark.lit = hasState && scene_.isNew(shown_.change);
@@ -109,10 +109,8 @@ private:
             mark.label("name", name, box.corner() + Point{6, 11}, size::small, Weight::bold,
                        Ink::text, Anchor::start);
         if (!gate_.guard) return;
-        // Newcomers read "closed" as "blocked", so spell it out.
-        const bool explains = hasState && state_ == State::closed;
         const bool hasLever = hasState && gate_.trayHeight > 0;
-        mark.label("state", explains ? status + ": calls pass" : status,
+        mark.label("state", hasState ? stateLabelOf(scene_, guard_) : Phrase(status),
                    {0, gate_.trayHeight == 0 ? 0
                        : isLarge_            ? 17.0
                                              : 13.0},
@@ -372,6 +370,16 @@ private:
 };
 
 }  // namespace
+
+Phrase stateLabelOf(const Scene& scene, std::size_t guard) {
+    const core::Reading& reading = scene.breakers[guard].reading;
+    const std::string name = core::stateText(reading.state);
+    if (reading.state == State::closed) return name + ": calls pass";
+    if (reading.state == State::halfOpen) return name + ": probing";
+    const bool isWaiting = reading.state == State::open && reading.openedAt != core::never &&
+                           scene.now < reading.waitEnds;
+    return isWaiting ? name + revealing("until", ": calls fail fast") : Phrase(name);
+}
 
 void addGate(Figure& figure, const Scene& scene, const Gate& gate, TokenFlow& flow,
              Landings& landings) {

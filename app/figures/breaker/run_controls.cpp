@@ -25,8 +25,8 @@ Form::Button actionButton(const char* label, BreakerVerb verb, const std::string
 }
 
 void addCallButtons(Form& form, const std::string& host) {
-    form.buttons.push_back(actionButton("Successful call", BreakerVerb::succeed, host));
-    form.buttons.push_back(actionButton("Failed call", BreakerVerb::fail, host));
+    form.buttons.push_back(actionButton("Send a good call", BreakerVerb::succeed, host));
+    form.buttons.push_back(actionButton("Fail a call", BreakerVerb::fail, host));
     form.buttons.push_back(actionButton("Slow call", BreakerVerb::slow, host));
     form.buttons.push_back(actionButton("Bad request (HTTP 400)", BreakerVerb::badRequest, host));
     form.buttons.push_back(actionButton("Start a call", BreakerVerb::call, host));
@@ -210,11 +210,11 @@ void addShopControls(const Scene& scene, Controls& controls) {
     const core::World& world = scene.world;
     if (!controls.canChangeHeader || !core::isUp(world, {}) || !world.around.service) return;
     Control& host = controls[{"server", world.setup->name({})}];
-    host.quickAction.reset();
-    host.hint = isHanging(world) ? "Click to repair it." : "Click to make it hang.";
-    host.click = [service = isHanging(world) ? healthyService : hangingService](Point) {
-        return Response{settingActionEdit(core::Topic::info(), "service", service)};
-    };
+    const bool hangs = isHanging(world);
+    const Edit edit =
+        settingActionEdit(core::Topic::info(), "service", hangs ? healthyService : hangingService);
+    host.quickAction =
+        QuickAction{hangs ? "Click to repair" : "Click to make it hang", edit.actions.front()};
 }
 
 void addRunControls(const Figure& figure, const Scene& scene, Controls& controls) {

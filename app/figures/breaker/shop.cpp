@@ -16,7 +16,6 @@
 namespace lockstep::figures::breaker {
 namespace {
 
-constexpr std::size_t maxDrawnThreads = 12;
 constexpr std::int64_t maxDrawnFailures = 5;
 
 // What the dependency would do with a call now, even if the breaker has not sent it one lately.
@@ -24,13 +23,22 @@ std::pair<const char*, NodeLook> shopHealthOf(const Scene& scene) {
     const core::Surroundings& settings = scene.world.around;
     if (!core::isUp(scene.world, {}) || !settings.service || settings.capacity)
         return healthOf(scene, {});
-    if (settings.service->low > std::chrono::minutes(1)) return {"hanging", {Ink::no}};
+    if (settings.service->low > std::chrono::minutes(1)) return healthOf(scene, {});
     if (settings.errors == 1'000'000) return {"failing", {Ink::no}};
     const Duration limit =
         std::min(scene.world.rules.slowCall, settings.timeout.value_or(Duration::max()));
     if (settings.service->high > limit) return {"slow", {Ink::candidate}};
     if (settings.errors > 0) return {"flaky", {Ink::candidate}};
     return {"healthy", {Ink::leader}};
+}
+
+// Only a result that is being explained holds its thread until it arrives. At full speed, so many
+// are on their way that a healthy shop would look full.
+std::size_t busyThreadsOf(const Scene& scene) {
+    const std::size_t busy = core::busyThreads(scene.world, 0);
+    const std::size_t shown = busy + callsBeingReleased(scene, {});
+    const auto& limit = scene.world.around.threads;
+    return limit ? std::max(busy, std::min<std::size_t>(shown, *limit)) : shown;
 }
 
 class ShopDrawing {
@@ -43,10 +51,10 @@ public:
           shown_(scene.breakers.front()),
           state_(shown_.reading.state),
           isOff_(state_ == State::disabled && !scene.throttles()),
-          hasGate_(!isOff_ || !hides(scene, statesNotation)),
+          hasGate_(!isOff_ || (scene.view.needs.spareRoom && !hides(scene, statesNotation))),
           textSize_(at_.sized(size::small, size::heading)),
           nameSize_(at_.sized(size::label, 19)),
-          busy_(scene.callsWithThreads(world_.around.threads.value_or(0)).size()),
+          busy_(busyThreadsOf(scene)),
           isFull_(world_.around.threads && busy_ >= *world_.around.threads) {}
 
     void draw() {
@@ -58,6 +66,7 @@ public:
         if (hasGate_) addBreaker();
         addReturnPath();
         addDependency();
+        if (!hides(scene_, timeoutNotation)) addTimeout();
         if (!hides(scene_, slidersNotation)) addSliders();
         addShopTokens(figure_, scene_, at_);
     }
@@ -126,10 +135,7 @@ private:
 
     std::string threadsText() const {
         if (!world_.around.threads) return std::to_string(busy_) + " busy";
-        const std::size_t all = *world_.around.threads;
-        if (isFull_) return isWide() ? "no free threads" : "none free";
-        return isWide() ? fmt::format("{} of {} free", all - busy_, text::count(all, "thread"))
-                        : fmt::format("{} free", all - busy_);
+        return freeThreadsText(isFull_ ? 0 : *world_.around.threads - busy_, isWide());
     }
 
     // Checkouts take threads from the left, and calls from the right, each near its own wire.
@@ -150,28 +156,32 @@ private:
         }
         const auto& checkouts = world_.checkouts.running;
         std::size_t calls = busy_ - checkouts.size();
+        const core::Breaker& breaker = world_.guards[0].breaker;
+        auto probes =
+            std::count_if(world_.calls.begin(), world_.calls.end(), [&](const auto& call) {
+                return state_ == State::halfOpen && call.passedIn == breaker.period;
+            });
         const double radius = 0.39 * place.cell.width;
         for (std::size_t i = place.capacity; i-- > 0;) {
             const std::string key = "thread" + std::to_string(i);
             const Circle slot{place.center(static_cast<double>(i)), radius};
             if (std::any_of(checkouts.begin(), checkouts.end(),
                             [&](const core::Checkout& one) { return one.thread == i; })) {
-                mark.add(key, slot, filled(checkoutLook(0, 0).ink.soft()));
+                // It stands in for the checkout's chip, until that arrives and covers it.
+                mark.add(key, Box{around(slot.center, {2 * radius, 1.7 * radius}), radius / 3},
+                         filled(checkoutInk()));
             } else if (calls > 0) {
                 --calls;
-                mark.add(key, slot, filled(ink));
+                mark.add(key, slot, filled(probes-- > 0 ? Ink::candidate : ink));
             } else {
                 mark.add(key, slot, outlined(Ink::panel, Ink::muted, 1.2, Dash::dashed));
             }
         }
     }
 
-    std::string stateLabel() const {
+    Phrase stateLabel() const {
         if (scene_.throttles()) return "adaptive";
-        std::string name = core::stateText(state_);
-        if (!isWide() || state_ > State::halfOpen) return name;
-        if (state_ == State::halfOpen) return name + ": probing";
-        return name + (state_ == State::open ? ": calls fail fast" : ": calls pass");
+        return isWide() ? stateLabelOf(scene_, 0) : Phrase(core::stateText(state_));
     }
 
     void addBreaker() {
@@ -180,8 +190,12 @@ private:
         const std::string name =
             labelOr(*world_.setup, "breaker", scene_.throttles() ? "Throttle" : title);
         const Rect box = moved(at_.gate, at_.gate.center() * -1);
-        Mark& mark = addMark(figure_, "gate", Role::node, Layer::nodes, at_.gate.center(),
-                             name + revealing("state", ": " + stateLabel()) + '.');
+        Mark& mark = addMark(
+            figure_, "gate", Role::node, Layer::nodes, at_.gate.center(),
+            name +
+                revealing("state",
+                          scene_.throttles() ? "" : std::string(": ") + core::stateText(state_)) +
+                '.');
         mark.lit = !scene_.throttles() && scene_.isNew(shown_.change);
         mark.add("body", Box{box, 9},
                  outlined(ink.soft(), ink, 2, isOff_ ? Dash::dashed : Dash::solid));
@@ -212,47 +226,63 @@ private:
         addSwitch(mark, std::lerp(liftOf(was), liftOf(state_), progress), ink, {}, 2 * half);
     }
 
+    // The failures that the breaker has counted, or that opened it, and the free places after them.
+    std::pair<std::int64_t, std::int64_t> failureDots() const {
+        const std::int64_t failures = shown_.reading.failuresInARow;
+        if (scene_.throttles() || !scene_.countsInARow() || world_.rules.amount > maxDrawnFailures)
+            return {0, 0};
+        if (state_ == State::closed) return {failures, world_.rules.amount};
+        if (state_ != State::open || !isWide()) return {0, 0};
+        const std::int64_t shown = std::min(failures, shown_.isProbing ? 1 : world_.rules.amount);
+        return {shown, shown};
+    }
+
     // What the breaker is counting toward its next state: failures, time or probes.
     void addEvidence() {
         const core::Reading& reading = shown_.reading;
-        const bool waits =
-            !scene_.throttles() && state_ == State::open && reading.openedAt != core::never;
-        const bool hasDots = !scene_.throttles() && state_ == State::closed &&
-                             scene_.countsInARow() && world_.rules.amount <= maxDrawnFailures;
-        const double left =
-            std::max(0.0, static_cast<double>((reading.waitEnds - scene_.now).count()));
+        auto [failures, dots] = failureDots();
         Phrase text = evidenceOf(scene_, 0);
         Mark& mark = addMark(figure_, "reason", Role::note, Layer::table,
                              at_.gate.center() + Point{0, 0.37 * at_.gate.height},
                              text + ". " + nextRuleOf(scene_, 0));
         mark.reveals = "state";
         mark.of = "gate";
-        if (waits)
-            text = revealing("until", left > 0
-                                          ? fmt::format("probe in {:.0f} s", std::ceil(left / 1e6))
-                                          : "wait is over");
-        if (hasDots) text = "failures in a row";
+        const bool waits =
+            !scene_.throttles() && state_ == State::open && reading.openedAt != core::never;
+        if (waits) {
+            const double left = static_cast<double>((reading.waitEnds - scene_.now).count()) / 1e6;
+            text = revealing("until", left > 0 ? fmt::format("waits {:.0f} s", std::ceil(left))
+                                               : "wait is over");
+        } else if (dots > 0) {
+            text = "failures in a row";
+        }
         const double size = at_.sized(size::small, size::body);
         const double pitch = at_.sized(15, 20);
         const double room = at_.gate.width - 8;
         double width = textWidth(text.text, size, Weight::medium);
-        double sign = hasDots ? pitch * static_cast<double>(world_.rules.amount) : 0;
-        if (waits) sign = at_.sized(0, 84);
-        if (sign + width + 6 > room) (hasDots || width > room ? width : sign) = 0;
+        if (waits && pitch * static_cast<double>(dots) + width + 6 > room) dots = 0;
+        const double sign = pitch * static_cast<double>(dots);
+        if (sign + width + 6 > room && (dots > 0 || width > room)) width = 0;
         const double x = -(sign + width + (sign > 0 && width > 0 ? 6 : 0)) / 2;
         if (width > 0)
             mark.label("evidence", text, {-x, 0}, size, Weight::medium, Ink::text, Anchor::end);
-        if (waits && sign > 12) {
-            const auto wait = static_cast<double>((reading.waitEnds - reading.openedAt).count());
-            addMeter(mark, {left / std::max(1.0, wait), Ink::no}, {x, -4, sign, 8}, "until");
-        }
-        for (std::int64_t i = 0; hasDots && i < world_.rules.amount; ++i) {
+        for (std::int64_t i = 0; i < dots; ++i) {
             const Circle dot{{x + pitch * (static_cast<double>(i) + 0.5), 0}, 0.42 * pitch};
             const std::string key = "failure" + std::to_string(i);
             mark.add(key, dot, outlined(Ink::panel, Ink::muted, 1.1, Dash::dashed));
-            if (i < reading.failuresInARow)
-                addVerdictDisc(mark, dot.center, dot.radius + 0.6, Ink::no, key);
+            if (i < failures) addVerdictDisc(mark, dot.center, dot.radius + 0.6, Ink::no, key);
         }
+    }
+
+    // Explains the rims of the calls that are waiting.
+    void addTimeout() {
+        const auto& timeout = world_.around.timeout;
+        if (!timeout || !isStalled(scene_, {}) || at_.roominess < 0.85) return;
+        const std::string text = "each times out after " + shortTime(*timeout);
+        const Point at{at_.host.center.x - at_.host.radius - 6, at_.wireY - 30};
+        Mark& mark = addMark(figure_, "timeout", Role::note, at, "Waiting calls: " + text + '.');
+        mark.reveals = "dial.timeout";
+        mark.label("text", text, {}, size::body, Weight::medium, Ink::text, Anchor::end);
     }
 
     // The way on which rejected calls turn back.
@@ -262,10 +292,14 @@ private:
         if (scene_.throttles() || (!isOpenLike(state_) && !isAtLimit)) return;
         const double gap = at_.gate.x - at_.pool.right();
         const double drop = at_.sized(16, 24);
-        const char* result = world_.around.fallback && scene_.cachedAt() ? "fallback" : "error";
+        const bool fallsBack =
+            world_.around.fallback && scene_.cachedAt() && !hides(scene_, fallbackNotation);
+        const char* result = fallsBack ? "fallback" : "rejected";
+        const Ink ink = fallsBack ? Ink::follower : Ink::no;
         Mark& mark = addMark(figure_, "fallback", Role::note, Layer::table,
                              {at_.pool.right() + gap / 2, at_.wireY},
-                             std::string("Rejected calls return at once: ") + result + '.');
+                             fallsBack ? "Rejected calls get the fallback at once."
+                                       : "Rejected calls fail at once.");
         mark.reveals = "state";
         if (textWidth(result, textSize_, Weight::semibold) + 6 > gap) return;
         const double half = gap / 2 - 8;
@@ -273,10 +307,9 @@ private:
         Path path;
         path.moveTo({-half, 0}).lineTo({half - 12, 0});
         path.curveTo({half + 3, 0}, {half + 3, drop}, {half - 12, drop}).lineTo(end);
-        mark.add("way", path, stroked(Ink::no, 2));
-        mark.add("head", arrowHead(end, {-1, 0}, 10, 10), filled(Ink::no));
-        mark.label("result", result, {0, 0.33 * at_.shop.height}, textSize_, Weight::semibold,
-                   Ink::no);
+        mark.add("way", path, stroked(ink, 2));
+        mark.add("head", arrowHead(end, {-1, 0}, 10, 10), filled(ink));
+        mark.label("result", result, {0, 0.33 * at_.shop.height}, textSize_, Weight::semibold, ink);
     }
 
     void addDependency() {
@@ -319,22 +352,12 @@ private:
     bool isFull_;
 };
 
-TokenPlace threadSlots(const core::World& world, const Rect& pool) {
-    std::size_t slots =
-        std::max<std::size_t>(world.around.threads.value_or(0), core::busyThreads(world, 0));
+std::size_t slotCount(const core::World& world) {
+    if (!world.around.threads) return 0;
+    std::size_t slots = std::max<std::size_t>(*world.around.threads, core::busyThreads(world, 0));
     for (const core::Checkout& checkout : world.checkouts.running)
         slots = std::max<std::size_t>(slots, checkout.thread + 1U);
-    if (!world.around.threads || slots > maxDrawnThreads)
-        return {TokenPlace::Kind::point, around({pool.x, pool.center().y}, {})};
-    const auto count = static_cast<double>(slots);
-    const double rows = pool.width / count < 17 ? 2 : 1;
-    const double across = std::ceil(count / rows);
-    const double cell = std::min(rows > 1 ? 20.0 : 33.0, pool.width / across);
-    return {TokenPlace::Kind::slots,
-            around(pool.center(), {cell * across, cell * rows}),
-            {"threads", "slots"},
-            {cell, cell},
-            slots};
+    return slots;
 }
 
 }  // namespace
@@ -358,7 +381,7 @@ ShopLayout::ShopLayout(const Scene& scene, const Rect& whole)
     gate = {pool.right() + gap, wireY - height / 2 + sized(4, 8), sized(82, 214),
             height - sized(8, 16)};
     shop = {left, wireY - height / 2, gate.right() + sized(4, 8) - left, height};
-    threads = threadSlots(scene.world, pool);
+    threads = threadSlots(slotCount(scene.world), pool, 33);
 }
 
 bool hides(const Scene& scene, std::string_view notation) { return scene.view.hides(notation); }

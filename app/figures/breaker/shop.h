@@ -5,7 +5,7 @@
 
 #include <cmath>
 
-#include "figures/breaker/scene.h"
+#include "figures/breaker/circuit.h"
 
 namespace lockstep::figures::breaker {
 
@@ -14,6 +14,8 @@ inline constexpr const char* statesNotation = "states";
 inline constexpr const char* historyNotation = "history";
 inline constexpr const char* slidersNotation = "sliders";
 inline constexpr const char* totalNotation = "total";
+inline constexpr const char* timeoutNotation = "timeout";
+inline constexpr const char* fallbackNotation = "fallback";
 
 bool hides(const Scene& scene, std::string_view notation);
 // Frames, comparisons and runs with several hosts or callers have the general circuit instead.

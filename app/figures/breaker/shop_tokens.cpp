@@ -54,7 +54,20 @@ private:
         return {flow_.add(Point{x, at_.wireY + down})};
     }
     void add(const Motion& motion, TokenFlow::Move move) {
-        flow_.move(scene_.view.animation.steps[motion.step], std::move(move));
+        const MovingStep& step = scene_.view.animation.steps[motion.step];
+        if (!step.isSlow && !move.look.ring && move.look.id != scene_.view.animation.followed)
+            shrink(move.look);
+        flow_.move(step, std::move(move));
+    }
+    // At full speed, all tokens travel small. The flow would shrink them only in a crowd, and two
+    // lanes would then look different.
+    static void shrink(TokenLook& look) {
+        constexpr double maxHeight = 15;
+        const double scale = std::min(1.0, maxHeight / look.size.height);
+        look.size = {scale * look.size.width, std::min(maxHeight, look.size.height)};
+        if (look.badge == TokenLook::Badge::cross) look.ink = Ink::no;
+        if (look.isNumbered) look.text = {};
+        look.badge = TokenLook::Badge::none;
     }
     static MotionPhase wholeOf(const Motion& motion) {
         return {motion.toBreaker.start, motion.onward.end() - motion.toBreaker.start};
@@ -146,7 +159,7 @@ private:
 }  // namespace
 
 TokenLook checkoutLook(std::uint32_t number, double size) {
-    TokenLook look{{"checkout", number}, "$", Ink::series(2)};
+    TokenLook look{{"checkout", number}, "$", checkoutInk()};
     look.size = {size, 0.86 * size};
     look.description = "Checkout " + std::to_string(number) + '.';
     look.reveals = "calls";

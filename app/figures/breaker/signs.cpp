@@ -128,7 +128,7 @@ Figure legend(Size room) {
               {"HTTP 400", "a client error, which is ignored by default", sign(Kind::badRequest)},
               {"Rejected", "the breaker did not let it through", sign(Kind::rejected)},
               {"No thread", "all of the caller's threads are busy", sign(Kind::starved)},
-              {"Thread", "busy with a call", boxIcon({22, 22}, Ink::request, "7")},
+              {"Thread", "busy with a call", shapeIcon(Circle{{}, 11}, filled(Ink::request))},
               {"Checkout", "needs a thread, but makes no call",
                [](Mark& mark) { addTokenParts(mark, checkoutLook(1, 26)); }},
           }}},

@@ -192,13 +192,13 @@ const std::vector<VerbArgument> ofBreaker{
 const std::vector<VerbArgument> ofCall{{"N", Argument::number, askForCall}};
 
 const std::vector<DeclaredVerb<World>> verbsOfCalls{
-    {BreakerVerb::succeed, "succeed", ofHost, "Successful call",
+    {BreakerVerb::succeed, "succeed", ofHost, "Send a good call",
      "Makes a call that succeeds immediately.", callsThatEnd<Result::succeeded>,
      noHost},
     {BreakerVerb::fail,
      "fail",
      {{"HOST|N", Argument::optionalWord, askForHostOrCall}},
-     "Failed call",
+     "Fail a call",
      "Makes a call that fails immediately, or fails call N, which is in "
      "progress.",
      endOrMakeCall<Result::failed>,
