@@ -8,7 +8,7 @@ scenarios:
     actions:
       - {label: Hang Reviews, do: service 1000 s, when: dial.service != 1000 s}
       - {label: Repair Reviews, do: service 200 ms, when: dial.service = 1000 s}
-      - {verb: checkout, label: Check out}
+      - {label: Check out, do: checkout}
       - {verb: fail, label: Fail a call, when: state != disabled}
       - reset
     settings: [trip, wait, timeout]

@@ -56,7 +56,8 @@ double hostWidth(const Scene& scene) {
 // A gate whose box is at the origin.
 Gate gateShape(const Scene& scene, double width) {
     if (isLowCircuit(scene) && !hasGatePerHost(scene)) {
-        const double tray = scene.countsInARow() && !scene.throttles() ? 46 : 62;
+        const double window = scene.view.needs.miniature ? 54 : 62;
+        const double tray = scene.countsInARow() && !scene.throttles() ? 46 : window;
         return {{0, 0, width, 46 + tray}, 24, tray};
     }
     if (!hasGatePerHost(scene)) {

@@ -37,7 +37,7 @@ public:
           shown_(scene.breakers[guard_]),
           state_(shown_.reading.state),
           isLarge_(gate.wireY - gate.box.y > 40),
-          hasMeter_(scene.throttles() || (!scene.countsInARow() && gate.trayHeight > 60)),
+          hasMeter_(scene.throttles() || (!scene.countsInARow() && gate.trayHeight > 50)),
           id_(gate.guard && scene.many() ? ItemId("gate", core::nameOf(scene.world, guard_))
                                          : ItemId("gate")) {}
 

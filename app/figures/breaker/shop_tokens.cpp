@@ -88,7 +88,9 @@ private:
         look.reveals = "calls";
         if (isStuck && !isProbe) look.ink = Ink::no;
         if (isStuck && call.ends == core::Call::End::abandon) look.work = countdownOf(call.end);
-        if (isProbe && scene_.world.calls.size() == 1 && at_.roominess > 0.6) look.note = "probe";
+        // In a queue of several rows, the wire would run through the note.
+        const bool isOnWire = flow_.place(waiting_).area.height < 2 * size_;
+        if (isProbe && scene_.world.calls.size() == 1 && isOnWire) look.note = "probe";
         flow_.put(std::move(look), {waiting_, 1.0 * call.number});
     }
 
