@@ -54,7 +54,20 @@ private:
         return {flow_.add(Point{x, at_.wireY + down})};
     }
     void add(const Motion& motion, TokenFlow::Move move) {
-        flow_.move(scene_.view.animation.steps[motion.step], std::move(move));
+        const MovingStep& step = scene_.view.animation.steps[motion.step];
+        if (!step.isSlow && !move.look.ring && move.look.id != scene_.view.animation.followed)
+            shrink(move.look);
+        flow_.move(step, std::move(move));
+    }
+    // At full speed, all tokens travel small. The flow would shrink them only in a crowd, and two
+    // lanes would then look different.
+    static void shrink(TokenLook& look) {
+        constexpr double maxHeight = 15;
+        const double scale = std::min(1.0, maxHeight / look.size.height);
+        look.size = {scale * look.size.width, std::min(maxHeight, look.size.height)};
+        if (look.badge == TokenLook::Badge::cross) look.ink = Ink::no;
+        if (look.isNumbered) look.text = {};
+        look.badge = TokenLook::Badge::none;
     }
     static MotionPhase wholeOf(const Motion& motion) {
         return {motion.toBreaker.start, motion.onward.end() - motion.toBreaker.start};
@@ -75,7 +88,9 @@ private:
         look.reveals = "calls";
         if (isStuck && !isProbe) look.ink = Ink::no;
         if (isStuck && call.ends == core::Call::End::abandon) look.work = countdownOf(call.end);
-        if (isProbe && scene_.world.calls.size() == 1 && at_.roominess > 0.6) look.note = "probe";
+        // In a queue of several rows, the wire would run through the note.
+        const bool isOnWire = flow_.place(waiting_).area.height < 2 * size_;
+        if (isProbe && scene_.world.calls.size() == 1 && isOnWire) look.note = "probe";
         flow_.put(std::move(look), {waiting_, 1.0 * call.number});
     }
 
@@ -146,7 +161,7 @@ private:
 }  // namespace
 
 TokenLook checkoutLook(std::uint32_t number, double size) {
-    TokenLook look{{"checkout", number}, "$", Ink::series(2)};
+    TokenLook look{{"checkout", number}, "$", checkoutInk()};
     look.size = {size, 0.86 * size};
     look.description = "Checkout " + std::to_string(number) + '.';
     look.reveals = "calls";
