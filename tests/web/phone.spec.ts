@@ -153,7 +153,7 @@ test.describe('at 390x780', () => {
             await page.evaluate(() => new Promise(requestAnimationFrame));
         }
         await expect(page.getByRole('dialog')).toBeHidden();
-        await expect(page.locator('[data-i^="packet/"]').first()).toContainText('P1');
+        await expect(page.locator('[data-i^="packet/"]').first()).toContainText('Prepare');
     });
 
     test('the home page offers an exam, whose explanations open in view', async ({ page }) => {
