@@ -9,6 +9,7 @@
 #include "figures/aliases.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/sequence_story.h"
+#include "figures/notation.h"
 #include "figures/paxos/ballots.h"
 #include "figures/space_time_styles.h"
 
@@ -250,6 +251,21 @@ std::string withPlainBallots(std::string text, const Moment& moment) {
     std::vector<Spoiler> none;
     renumberBallots(text, none, *resolveEdits({.hasPlainBallots = true}, moment));
     return text;
+}
+
+std::string inNotationOf(const Figure& figure, std::string text, const Moment& moment) {
+    if (!paxos::showsPlainBallots(figure)) return text;
+    return withPlainBallots(std::move(text), moment);
+}
+
+void unifyNotation(Figure& figure, const Moment& moment) {
+    if (!paxos::showsPlainBallots(figure)) return;
+    const auto edits = resolveEdits({.hasPlainBallots = true}, moment);
+    applyEdits(figure, *edits);
+    for (Mark& mark : figure.marks)
+        renumberBallots(mark.tip.text, mark.tip.spoilers, *edits);
+    renumberBallots(figure.description.text, figure.description.spoilers, *edits);
+    figure.title = withPlainBallots(std::move(figure.title), moment);
 }
 
 Panel omissionsPanel(const Edits& edits) {

@@ -171,6 +171,12 @@ bool addAnchoredCells(Figure& figure, const ShapedCells& cells) {
         if (!found) return false;
         const ItemId id = found->id;
         const Rect anchor = boundsOf(*found);
+        if (const Part* area = found->find("answer-area")) {
+            const Rect box = moved(boundsOf(*area), found->place);
+            std::erase_if(figure.marks, [&](const Mark& mark) { return mark.id == id; });
+            cells.add(figure, i, box);
+            continue;
+        }
         if (!cells.sheet.isMarking && isTableCell(*found)) {
             std::erase_if(figure.marks, [&](const Mark& mark) { return mark.id == id; });
             cells.add(figure, i, anchor);

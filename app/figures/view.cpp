@@ -10,6 +10,7 @@
 #include "figures/controls.h"
 #include "figures/edits.h"
 #include "figures/kit/marks.h"
+#include "figures/notation.h"
 #include "figures/panel_layout.h"
 #include "figures/plot_figure.h"
 #include "figures/sheet.h"
@@ -280,6 +281,7 @@ private:
                 caption_, {0, figure.size.height - footer_, figure.size.width, footer_}));
         }
         hideFacts(figure, view_.hiddenFacts, shownFacts_);
+        unifyNotation(figure, moment_);
         if (!view_.findings) dimOutside(figure, view_.state.spotlight, moment_.after->setup());
         for (const std::string& item : view_.highlights)
             addHighlight(figure, item);
@@ -386,7 +388,8 @@ PanelFigure buildPanelAt(const TopicFigures& topic, const Moment& moment, const 
 std::string panelTitle(std::string_view name) {
     const std::string current = currentPanelName({}, name);
     name = current;
-    if (name.ends_with(stillSuffix)) return panelTitle(name.substr(0, name.find(':'))) + " (still)";
+    if (const std::size_t colon = name.rfind(':'); colon != name.npos)
+        return panelTitle(name.substr(0, colon)) + " (" + current.substr(colon + 1) + ')';
     constexpr std::pair<std::string_view, const char*> titles[] = {
         {"space-time", "Space-time diagram"}, {"states", "State machine"},
         {"lamport", "Lamport clocks"},        {"vector", "Vector clocks"},

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "figures/notation.h"
 #include "figures/picture.h"
 #include "figures/view.h"
 #include "session/lesson/hidden_flaws.h"
@@ -105,8 +106,11 @@ void StageView::readAloud() {
     const std::string reason = session_.presenter().reason();
     const bool isNew = announced_ != std::pair(cue->step, cue->sentence);
     announced_ = {cue->step, cue->sentence};
-    if (isNew || !reason.empty())
-        announce(*this, QString::fromStdString(reason.empty() ? cue->plainSentence() : reason));
+    if (!isNew && reason.empty()) return;
+    std::string words = reason.empty() ? cue->plainSentence() : reason;
+    if (const drawing::Figure* figure = stage_->figure())
+        words = figures::inNotationOf(*figure, std::move(words), session_.timeline().moment());
+    announce(*this, QString::fromStdString(words));
 }
 
 void StageView::connectInput() {

@@ -14,11 +14,11 @@ scenarios:
       latency 10 ms
       send accept 1.P1=Ann A1
       send accept 1.P2=Bob A2
-      note "Two servers try to sell the last seat. Three **acceptors** vote, so that one may crash. Two votes **choose** the buyer." at A2 hide ballot promise round why "One acceptor could decide alone, but its crash would stop the sale. Two of three is a majority."
-      run until messages = none
+      note "Two servers race to sell the last seat, to Ann or Bob. Three **acceptors** vote, and any two votes **choose** the buyer." at A2 hide ballot promise offer "Crash A3" why "One acceptor could decide alone, but its crash would stop the sale. With three, a majority survives one crash."
       crash A3
+      run until messages = none
       expect chosen = none and A1.accepted = 1.P1=Ann and A2.accepted = 1.P2=Bob
-      note "If each acceptor may vote only once, a tie and one crash block the sale forever." at A3 why "Nobody can tell whether A3 voted before it crashed, or for whom, so nobody can declare a winner."
+      note "The vote is tied, and A3 has crashed. If each acceptor may vote only once, the sale is stuck." at A3 why "Nobody can tell whether A3 voted before it crashed, or for whom, so nobody can declare a winner."
       go 0
       branch "Ballots alone"
       send accept 1.P1=Ann A1
@@ -28,66 +28,66 @@ scenarios:
       send accept 1.P2=Bob A3
       run until messages = none
       expect chosen = Ann Bob
-      note "So number each attempt, or **ballot**, and let acceptors vote once in each. But now the seat is sold twice!" at A2 over show ballot why "Each ballot has two votes of its own. P2 never found out that Ann had already won."
+      note "So let acceptors vote again in each numbered attempt, or **ballot**. But now both ballots win, and the seat is sold twice!" at A2 over show ballot why "Each ballot has two votes of its own. P2 never found out that Ann had already won."
       go 0
       branch "Asking first"
-      flaw accepts-below-promise on
       send accept 1.P1=Ann A1
       send accept 1.P1=Ann A2
       run until messages = none
       propose P2 Bob
-      drop prepare P2->A1
-      run 5 ms
+      run 3 ms
       expect chosen = Ann and P2.phase = preparing
-      note "First fix: a **proposer** begins by asking how the acceptors have voted. It waits for a majority to reply." at packet/6 over why "It cannot wait for all three, because one may have crashed. Here, the message to A1 is lost."
+      note "First fix: ask before proposing. P2 sends **Prepare** to find out how the acceptors have voted. Two replies are enough." at P2 over offer "Drop the message to A1" why "A proposer cannot wait for all three replies, because one acceptor may have crashed."
+      drop prepare P2->A1
+      run 8 ms
+      expect A2.promised = 1.P2 and A3.promised = 1.P2 and P2.promises = none
+      note "A1 never replies, but A2 reports its vote for Ann. She may already be chosen, so P2 must propose her instead of Bob." at A2 why "P2 cannot see this board. It knows only that if A1 also voted for Ann, she has a majority."
       run until P2.phase = accepting
-      expect P2.value = Ann and P2.promises = A2 A3
-      note "A2 reports a vote for Ann. For all P2 knows, she has already won, so P2 must propose her too." at A2 why "P2 has not heard from A1. If A1 also voted for Ann, she has a majority."
       drop accept P2->A1
       run until messages = none
       expect chosen = Ann and count(A*.accepted = 1.P2=Ann) = 2
-      note "Any two majorities overlap, here at A2. So P2 is sure to hear of a buyer who is already chosen." at A2 why "Two groups of two among three acceptors must share a member. Both ballots now choose the same buyer."
+      note "Now both ballots choose Ann. Any two majorities overlap, here at A2, so asking always finds a buyer who is already chosen." at A2 why "Two groups of two among three acceptors must share a member, whichever reply is missing."
       go 0
       branch "A slow message"
-      flaw accepts-below-promise on
       send accept 1.P1=Ann A1
       send accept 1.P1=Ann A2
-      delay accept P1->A2 45 ms
+      delay accept P1->A2 130 ms
       run 20 ms
       propose P2 Bob
       drop prepare P2->A1
-      run 15 ms
+      run 17 ms
       expect chosen = none and A2.accepted = none and A2.promised = 1.P2
-      note "But what if P1's message to A2 is slow? P2 asks before it arrives, and hears of no votes." at A2 over why "A2 and A3 reply truthfully, so P2 will propose Bob. But their replies describe only the past."
+      note "But what if P1's request to A2 is slow? P2 asks first, hears of no votes, and is free to propose Bob." at A2 over why "A2 and A3 reply truthfully, but their replies describe only the past."
       run until P2.phase = accepting
       drop accept P2->A1
+      flaw accepts-below-promise on
       run until messages = none
       expect chosen = Bob Ann
-      note "Bob wins ballot 2. Then the slow message reaches A2, and the seat is sold twice again." at A2 why "A2 voted in ballot 1 after it had told P2 that it had no vote there."
+      note "Bob wins ballot 2. Then the slow request arrives, and A2 votes for Ann in ballot 1. The seat is sold twice again!" at A2 why "A2 voted in ballot 1 after it had told P2 that it had no vote there."
       go 0
       branch "Promises"
       send accept 1.P1=Ann A1
       send accept 1.P1=Ann A2
-      delay accept P1->A2 25 ms
+      delay accept P1->A2 28 ms
       run 20 ms
       propose P2 Bob
       drop prepare P2->A1
-      run 16 ms
+      run 17 ms
       expect A2.accepted = none and A2.promised = 1.P2 and A3.promised = 1.P2
-      note "Second fix: each reply is also a **promise** never to vote in a lower ballot. Now A2 rejects Ann." at A2 over show promise why "A promise keeps the reply true. With two of its cells closed, ballot 1 can never get two votes."
+      note "Second fix: each reply is also a **promise** never to vote in a lower ballot. So A2 must reject the slow request." at A2 over show promise why "A promise keeps the reply true. With two of its cells closed, ballot 1 can never get two votes."
       run until P2.phase = accepting
       drop accept P2->A1
       crash A3
       run until messages = none
       expect chosen = none and A1.accepted = 1.P1=Ann and A2.accepted = 1.P2=Bob
-      note "Bob gets one vote, and A3 crashes. This is the tie that blocked the sale, but now P1 can retry." at A3 offer "Retry with P1" why "A proposer can always start a higher ballot. P1 owns the odd numbers, and P2 owns the even ones."
+      note "Bob gets one vote, and A3 crashes. The tie is back, but now P1 can retry. Which buyer should it propose?" at P1 offer "Retry with P1" why "A proposer can always start a higher ballot. P1 owns the odd numbers, and P2 owns the even ones."
       propose P1 Ann
-      run until P1.phase = accepting
-      expect P1.ballot = 2.P1 and P1.value = Bob
-      note "P1 hears both names. Had Ann won ballot 1, ballot 2 would say Ann. So P1 follows the **highest ballot**: Bob." at A2 why "For all P1 knows, A3 voted for Bob before it crashed. Ann cannot have won, or P2 would have heard of her."
+      run 11 ms
+      expect A1.promised = 2.P1 and A2.promised = 2.P1 and P1.promises = none
+      note "P1 hears of both, and must follow the **highest ballot**: Bob. If Ann had won ballot 1, P2 would have proposed her too." at A2 why "For all P1 knows, A3 voted for Bob before it crashed, so Bob may already be chosen."
       run until messages = none
-      expect chosen = Bob and broken = none
-      note "One buyer, despite a tie and a crash. That is **consensus**, and this algorithm is **Paxos**." at A2 try "sell it twice" "propose P2 Cy" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
+      expect chosen = Bob and P1.value = Bob and broken = none
+      note "Only Bob is chosen: that is **consensus**. And this is **Paxos**: get a majority's promises, propose the highest ballot's value, and collect votes." at A2 try "sell it twice" "propose P2 Cy" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
   - name: One proposer
     id: one-proposer
     description: One ballot from start to finish, with its four messages. A value is chosen before any server learns that it is.
@@ -102,7 +102,7 @@ scenarios:
       latency 10 ms
       propose P1 Ann
       run 5 ms
-      note "A ballot takes four kinds of messages. First, P1 sends **Prepare**, with its ballot number but no value." at P1 hide round why "P1 cannot know whether it is the first proposer, so it must ask before it proposes anything."
+      note "A ballot takes four kinds of messages. First, P1 sends **Prepare**, with its ballot number but no value." at P1 why "P1 cannot know whether it is the first proposer, so it must ask before it proposes anything."
       run 10 ms
       expect count(A*.promised = 1.P1) = 3 and P1.promises = none
       note "Each acceptor replies with a **Promise**, which includes its last vote. None has voted yet. This is **phase 1**." at A2 why "An acceptor stores only two things: the highest ballot that it has promised, and its last vote."
@@ -134,7 +134,7 @@ scenarios:
       propose P1 Ann
       run 15 ms
       expect count(A*.promised = 1.P1) = 3
-      note "Paxos never chooses two values, but does it always choose one? P1 is about to get its promises for ballot 1." at P1 hide round why "P1 still needs a second round trip to collect votes, and a rival can get in between."
+      note "Paxos never chooses two values, but does it always choose one? P1 is about to get its promises for ballot 1." at P1 why "P1 still needs a second round trip to collect votes, and a rival can get in between."
       run 4 ms
       propose P2 Bob
       run 14 ms
@@ -184,7 +184,7 @@ scenarios:
       drop prepare P2->A1
       run 21 ms
       expect A2.promised = 1.P2 and A2.accepted = none and P2.value = Bob
-      note "A2's promise to P2 has closed ballot 1, while P1's Accept is still on its way. Suppose A2 keeps promises only in memory." at A2 hide round offer "Crash A2" why "P2 relies on that promise. It heard of no votes, so it is already proposing Bob."
+      note "A2's promise to P2 has closed ballot 1, while P1's Accept is still on its way. Suppose A2 keeps promises only in memory." at A2 offer "Crash A2" why "P2 relies on that promise. It heard of no votes, so it is already proposing Bob."
       crash A2
       flaw forgets-promise on
       restart A2
@@ -225,7 +225,7 @@ scenarios:
       given A3 accepted=1.P1=x
       given A5 accepted=1.P1=x
       seed 1
-      note "A1, A3 and A5 voted for x in one ballot, so it is chosen. But P2 does not know that, and it wants y." at P2 hide round why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors."
+      note "A1, A3 and A5 voted for x in one ballot, so it is chosen. But P2 does not know that, and it wants y." at P2 why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors."
       propose P2 y
       drop prepare P2->A1
       drop prepare P2->A3
@@ -246,7 +246,7 @@ scenarios:
       topic paxos
       learners 0
       seed 1
-      note "Three **acceptors** must agree on one value and never change it. But **proposer** P1 wants x, and P2 wants y." at P1 hide round why "No server is in charge, so the rules alone must keep two proposers from both succeeding."
+      note "Three **acceptors** must agree on one value and never change it. But **proposer** P1 wants x, and P2 wants y." at P1 why "No server is in charge, so the rules alone must keep two proposers from both succeeding."
       propose P1 x
       run until messages = none
       expect chosen = x
@@ -270,7 +270,7 @@ scenarios:
       proposers 1
       acceptors 5
       seed 3
-      note "P1 wants x chosen, but acceptors can crash at any time. How many of the five does it need?" at P1 hide round why "A protocol that waited for every acceptor could be stopped by a single crash."
+      note "P1 wants x chosen, but acceptors can crash at any time. How many of the five does it need?" at P1 why "A protocol that waited for every acceptor could be stopped by a single crash."
       propose P1 x
       crash A4
       crash A5
@@ -564,7 +564,7 @@ events:
   - event: paxos.abandoned
     label: "{ballot} abandoned"
     title: ["{acceptor} promised a higher ballot, so {proposer} abandons {ballot}.", "{proposer} abandons ballot {ballot}."]
-    say: "{proposer} abandons ballot {ballot}, because {acceptor} rejected it in favor of {promised}."
+    say: "{proposer} abandons ballot {ballot}, because {acceptor} rejected it in favor of ballot {promised}."
     why: An acceptor rejects any ballot below its promise, so the proposer's best chance is a higher ballot.
   - event: paxos.chosen
     label: ["{value} chosen", Value chosen]
@@ -677,7 +677,7 @@ situations:
     times: 1
     label: Phase 1
     say: "Phase 1: {proposer} asks the acceptors for promises."
-    why: It must learn whether a value was already accepted. Each attempt is a numbered ballot, and 1.P1 is P1's first.
+    why: It must learn whether a value was already accepted. Each attempt is a numbered ballot, and this is the first.
   - id: first-promise
     after: paxos.promised
     follows: phase-1
@@ -711,7 +711,7 @@ situations:
     if: event.ballot = 1.P2 and dial.together = off and flaws = none and chosen != none
     label: A rival arrives
     say: "{proposer} has its own value, but must run phase 1 first."
-    why: It does not know that <chosen> is already chosen. Ballots in the same round are ordered by proposer, so 1.P2 outranks 1.P1.
+    why: It does not know that <chosen> is already chosen. Its ballot is higher, so the acceptors will reply.
   - id: value-reported
     after: paxos.promised
     follows: late-rival

@@ -55,6 +55,44 @@ TEST(PaxosExercises, GrantsFollowTheStudentsOwnPromise) {
     expectOneMistake(*asked.sheet, {"no", "yes"}, 1, "Only the promise");
 }
 
+constexpr const char* tie = "given A1 accepted=1.P1=x\ngiven A2 accepted=1.P2=y";
+
+TEST(PaxosExercises, APromiseClosesOnlyTheLowerCellsOfItsRow) {
+    const auto asked = ask(tie, "mark", "closed", "send prepare 1.P2 A3\nsettle");
+    ASSERT_TRUE(asked.sheet) << asked.error;
+    EXPECT_THAT(answersOf(*asked.sheet), ElementsAre("no", "yes", "yes", "no"));
+    EXPECT_EQ(asked.sheet->items[2].anchor, "vote/A3/1.P1");
+    EXPECT_EQ(asked.sheet->note, "Promised so far: ballot 1 (A1), ballot 2 (A2).");
+    expectOneMistake(*asked.sheet, {"yes", "yes", "yes", "no"}, 0, "higher ballots open");
+    expectOneMistake(*asked.sheet, {"no", "no", "yes", "no"}, 0, "A vote also closes");
+    expectOneMistake(*asked.sheet, {"no", "yes", "yes", "yes"}, 0, "its own ballot");
+}
+
+TEST(PaxosExercises, ABallotCanWinUntilTooManyOfItsCellsAreClosed) {
+    const auto open = ask(tie, "mark", "possible", "crash A3");
+    ASSERT_TRUE(open.sheet) << open.error;
+    EXPECT_THAT(answersOf(*open.sheet), ElementsAre("yes", "yes"));
+    const auto closed = ask(tie, "mark", "possible", "send prepare 1.P2 A3\nsettle");
+    ASSERT_TRUE(closed.sheet) << closed.error;
+    expectOneMistake(*closed.sheet, {"yes", "yes"}, 0, "Too many cells");
+}
+
+TEST(PaxosExercises, AProposalFollowsTheHighestVoteThatItsQuorumReports) {
+    const auto without = [](const std::string& acceptor) {
+        return ask(tie, "fill", "proposal P2",
+                   "propose P2 z\ndrop prepare P2->" + acceptor + "\nsettle");
+    };
+    const auto both = without("A3");
+    ASSERT_TRUE(both.sheet) << both.error;
+    EXPECT_THAT(answersOf(*both.sheet), ElementsAre("y"));
+    expectOneMistake(*both.sheet, {"x"}, 0, "Compare the ballots");
+    expectOneMistake(*both.sheet, {"z"}, 0, "may be chosen");
+    const auto one = without("A2");
+    ASSERT_TRUE(one.sheet) << one.error;
+    expectOneMistake(*one.sheet, {"y"}, 0, "not reported");
+    EXPECT_THAT(ask(tie, "fill", "proposal P2", "crash A3").error, HasSubstr("promises"));
+}
+
 TEST(PaxosExercises, EachQuorumHasItsOwnValue) {
     const auto asked = ask("given A1 accepted=1.P1=x\ngiven A2 accepted=1.P2=y\nlabel x Ann",
                            "fill", "values z", "propose P1 z\nsettle");

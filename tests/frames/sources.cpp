@@ -174,8 +174,8 @@ std::string watchRandomRun(const std::string& topic, std::uint64_t seed, const F
     Random random(seed);
     const auto& scenarios = lesson::builtInSandbox(topic).scenarios;
     std::vector<Fault> errors;
-    const auto example =
-        lesson::playScript(scenarios[random.below(scenarios.size())].script, topics(), errors);
+    const lesson::Sandbox::Example& original = scenarios[random.below(scenarios.size())];
+    const auto example = lesson::playScript(original.script, topics(), errors);
     if (!example) return firstError(errors);
     Scenario scenario = example->setup().scenario;
     scenario.seed = random.next() % 1000;
@@ -189,6 +189,8 @@ std::string watchRandomRun(const std::string& topic, std::uint64_t seed, const F
     if (!run) return firstError(errors);
     Viewer viewer(run, sink);
     viewer.setScreen(allScreens[seed % allScreens.size()]);
+    // A run without a scenario would draw the cluster, which the scripts and lessons already cover.
+    if (topic == "paxos") viewer.setPanels({original.panels.front().name});
     viewer.simulation().playback.play();
     for (int count = 0; count < actions; ++count) {
         if (const auto action = randomAction(*run, random))

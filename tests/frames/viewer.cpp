@@ -6,6 +6,7 @@
 
 #include "base/precondition.h"
 #include "drawing/motion.h"
+#include "figures/notation.h"
 #include "svg/writer.h"
 
 namespace lockstep::frames {
@@ -143,10 +144,14 @@ void Viewer::rebuild() {
 }
 
 void Viewer::noteCue() {
-    const session::Cue* cue = simulation_.presenter.cue();
+    std::optional<session::Cue> cue;
+    if (const session::Cue* told = simulation_.presenter.cue()) {
+        cue = *told;
+        cue->sentence = figures::inNotationOf(frame_.figure, told->sentence, frame_.run->moment());
+    }
     frame_.beginsCue = cue && (!frame_.cue || frame_.cue->step != cue->step ||
                                frame_.cue->sentence != cue->sentence);
-    frame_.cue = cue ? std::optional(*cue) : std::nullopt;
+    frame_.cue = std::move(cue);
     frame_.offersCauses = frame_.beginsCue && simulation_.playback.hasCauses();
     frame_.timelineLabels.clear();
     if (!frame_.beginsCue) return;

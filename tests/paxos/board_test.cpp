@@ -6,19 +6,19 @@
 #include <set>
 #include <tuple>
 
+#include "drawing/spoilers.h"
+#include "exercises/checking.h"
 #include "figures/controls.h"
-#include "figures/paxos/board_model.h"
+#include "figures/notation.h"
 #include "figures/view.h"
 #include "lab.h"
+#include "paxos/board.h"
 #include "support/random_walk.h"
 
 namespace lockstep::paxos {
 namespace {
 
-using figures::paxos::Board;
-using figures::paxos::BoardColumn;
-using figures::paxos::boardOf;
-using CellState = figures::paxos::BoardCell::State;
+using CellState = BoardCell::State;
 
 // The specification's variables, read from the acceptors' registers after each step.
 class Voting {
@@ -34,7 +34,7 @@ public:
 
     void check(const World& world, Slot slot) {
         const Board board = boardOf(world, slot);
-        ASSERT_LE(board.columns.size(), figures::paxos::maxBoardColumns(world));
+        ASSERT_LE(board.columns.size(), maxBoardColumns(world));
         for (const BoardColumn& column : board.columns) {
             merged += column.isMerged ? 1 : 0;
             if (!column.isMerged) checkColumn(world, slot, column);
@@ -133,7 +133,7 @@ TEST(PaxosBoard, KeepsABoundedHistoryAndStillKnowsWhatWasChosen) {
     ASSERT_EQ(board.columns.size(), 4U);
     EXPECT_TRUE(board.columns.front().isMerged);
     EXPECT_EQ(board.columns.front().chosen.size(), 1U);
-    EXPECT_EQ(figures::paxos::plainBallot(lab.world(), board.columns.back().ballot), "199");
+    EXPECT_EQ(plainBallot(lab.world(), board.columns.back().ballot), "199");
 }
 
 TEST(PaxosBoard, ACellIsOpenIfItsPromiseIsForgottenOrIgnored) {
@@ -182,6 +182,44 @@ TEST(PaxosBoard, ShowsMessagesTheirLossAndWhatAnAcceptorStores) {
     EXPECT_NE(findMark(figure, "lost/1"), nullptr);
     EXPECT_THAT(boardText(figure, "packet/3"), ::testing::HasSubstr("Prepare from P2 to A3"));
     EXPECT_EQ(boardText(figure, "board/stored"), "A2 stores: promised 2, last vote none.");
+}
+
+TEST(PaxosBoard, TextBesideItHasPlainBallotsUnlessItShowsRounds) {
+    Lab lab;
+    lab.plays("propose P1 x\nsettle\npropose P1 x");
+    const Moment moment = lab.timeline().moment();
+    const figures::FigureCatalog catalog = figures::allFigures();
+    for (const auto& [panel, words] : {std::pair("board", "ballot 3"),
+                                       {"board:votes", "ballot 3"},
+                                       {"board:rounds", "ballot 2.P1"},
+                                       {"cluster", "ballot 2.P1"}}) {
+        const drawing::Figure figure =
+            buildFigure(*catalog.find("paxos"), moment, {.panels = {panel}});
+        EXPECT_EQ(figures::inNotationOf(figure, "ballot 2.P1", moment), words);
+        EXPECT_THAT(figure.title, ::testing::HasSubstr(words));
+    }
+}
+
+TEST(PaxosBoard, AQuestionTakesTheCellsPlaceAndHidesWhatFollowsFromIt) {
+    Lab lab;
+    lab.plays("propose P2 y\ndeliver 1\ndeliver 2");
+    const drawing::Figure plain = boardPicture(lab);
+    EXPECT_EQ(boardText(plain, "verdict/1.P1"), "Ballot 1: cannot win.");
+    const auto sheet = std::make_shared<exercises::Sheet>();
+    sheet->layout = exercises::Sheet::Layout::anchors;
+    sheet->isMarking = true;
+    sheet->items = {{.id = "a", .label = "A1", .answer = "yes", .anchor = "vote/A1/1.P1"}};
+    const figures::View view{.caption = false,
+                             .panels = {"board"},
+                             .hiddenFacts = {drawing::everyFact},
+                             .work = std::make_shared<exercises::Work>(exercises::Work{sheet})};
+    const drawing::Figure asked =
+        buildFigure(*figures::allFigures().find("paxos"), lab.timeline().moment(), view);
+    EXPECT_EQ(findMark(asked, "vote/A1/1.P1"), nullptr);
+    ASSERT_NE(findMark(asked, "blank/0"), nullptr);
+    EXPECT_LT(distance(findMark(asked, "blank/0")->place, findMark(plain, "vote/A1/1.P1")->place),
+              1);
+    EXPECT_EQ(boardText(asked, "verdict/1.P1"), "Ballot 1.");
 }
 
 TEST(PaxosBoard, ShowsTheSelectedSlot) {

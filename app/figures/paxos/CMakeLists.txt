@@ -4,7 +4,6 @@ add_library(lockstep_figures_paxos STATIC
     ballots.cpp
     board.cpp
     board_layout.cpp
-    board_model.cpp
     board_traffic.cpp
     cluster.cpp
     draft.cpp

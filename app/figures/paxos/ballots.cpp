@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "figures/kit/hiding.h"
-#include "figures/paxos/scene.h"
+#include "figures/paxos/board.h"
 
 namespace lockstep::figures::paxos {
 namespace {
@@ -220,21 +220,26 @@ SequenceStyle sequenceStyle() {
 
 std::vector<Edits::BallotOwner> ballotOwners(const AnyWorld& any) {
     const auto& world = any.as<protocol::World>();
-    // No fixed numbering has the order of ballots that are compared by proposer first.
-    if (any.flaws().has(protocol::Flaw::idFirstBallots)) return {};
-    // With this flaw, the ballots of one round are equal.
-    const int stride = any.flaws().has(protocol::Flaw::sharedBallots)
-                           ? 1
-                           : static_cast<int>(world.proposers.size());
     std::vector<Edits::BallotOwner> owners;
     for (const protocol::Proposer& proposer : world.proposers) {
+        const auto first = ballotNumber(world, {1, proposer.number});
+        const auto second = ballotNumber(world, {2, proposer.number});
+        if (!first || !second) return {};
         const std::string label = roleLabel(world, proposer);
         // "Node" must not be tried before "Node 2".
         const auto isShorter = [&](const auto& other) { return other.label.size() < label.size(); };
         owners.insert(std::find_if(owners.begin(), owners.end(), isShorter),
-                      Edits::BallotOwner{label, proposer.number % stride + 1, stride});
+                      Edits::BallotOwner{label, static_cast<int>(*first),
+                                         static_cast<int>(*second - *first)});
     }
     return owners;
+}
+
+bool showsPlainBallots(const Figure& figure) {
+    const auto hasRound = [](const Mark& mark) {
+        return mark.id.kind() == "ballot" && mark.find("round");
+    };
+    return hasBoard(figure) && std::ranges::none_of(figure.marks, hasRound);
 }
 
 Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts, const ViewState& view) {

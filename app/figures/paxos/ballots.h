@@ -11,5 +11,7 @@ SequenceStyle sequenceStyle();
 
 // Of n proposers, the kth has the plain ballots k, k + n, k + 2n and so on, on every branch.
 std::vector<Edits::BallotOwner> ballotOwners(const AnyWorld& any);
+// Whether the figure has a board, whose headings are only those numbers.
+bool showsPlainBallots(const drawing::Figure& figure);
 
 }  // namespace lockstep::figures::paxos

@@ -2,25 +2,26 @@
 // The board's servers, cells and verdicts. Color means the value, and nothing else.
 #include "figures/paxos/board.h"
 
+#include <span>
+
 #include "drawing/hatch.h"
 #include "figures/controls.h"
+#include "figures/kit/card.h"
 #include "figures/kit/graph.h"
+#include "figures/kit/still_panel.h"
 #include "figures/kit/tally.h"
 
 namespace lockstep::figures::paxos {
 namespace {
 
-// The first wording that fits, or else none.
-Phrase firstThatFits(std::initializer_list<Phrase> wordings, double width) {
-    for (const Phrase& one : wordings)
-        if (textWidth(one.text, size::label, Weight::semibold) <= width) return one;
-    return {};
+Phrase firstLabelThatFits(const std::vector<Phrase>& wordings, double width) {
+    return firstThatFits(wordings, width, size::label, Weight::semibold);
 }
 
 void addClosedBox(Mark& mark, const Box& box) {
     const bool hasWord = box.rect.width >= 70;
     const Point at{hasWord ? -22.0 : 0.0, 0};
-    mark.add("box", box, outlined(Ink::panel, Ink::muted, 1));
+    mark.add("box", box, outlined(Ink::panel, Ink::muted, 1.3));
     mark.add("hatch", hatch(box, Pattern::rising, 7), stroked(Ink::muted, 1)).style.opacity = 0.18;
     if (hasWord) mark.label("word", "closed", {8, 0}, size::label, Weight::semibold, Ink::muted);
     mark.add("shackle", Arc{{at.x, at.y - 2}, 3.6, -90, 180}, stroked(Ink::muted, 1.8));
@@ -35,7 +36,8 @@ public:
           world_(scene.world),
           board_(scene.board),
           layout_(scene.layout),
-          before_(StepOf<protocol::World>(scene.moment).before) {
+          before_(StepOf<protocol::World>(scene.moment).before),
+          isBlank_(scene.view.needs.blanks) {
         for (const protocol::Proposer& one : world_.proposers)
             if (!one.ballot.none() && (!latest_ || one.ballot > latest_->ballot)) latest_ = &one;
     }
@@ -48,10 +50,10 @@ public:
         for (const protocol::Learner& learner : world_.learners)
             addLearner(learner);
         for (std::size_t column = 0; column < board_.columns.size(); ++column) {
-            if (scene_.shows(ballotNotation)) addHeading(column);
-            addVerdict(column);
+            if (scene_.showsBallots()) addHeading(column);
+            if (!isBlank_) addVerdict(column);
         }
-        if (world_.dials.multi) addSlotTabs();
+        if (world_.dials.multi && !isBlank_) addSlotTabs();
     }
 
 private:
@@ -65,9 +67,11 @@ private:
         if (const int slow = world_.cluster.machine(role.server).slow;
             slow > 1 && node.radius >= 22)
             node.state = "×" + std::to_string(slow);
+        if (node.isDown && !node.isHexagon && node.radius >= 26) node.state = "down";
         const ItemId id =
             isTaken ? ItemId("board", "role", protocol::textOf(world_, role)) : server;
-        Mark& mark = addNode(figure_, id, node, sentenceOf(world_, role));
+        Mark& mark = addNode(figure_, id, node,
+                             isBlank_ ? Phrase(node.name + '.') : sentenceOf(world_, role));
         if (isTaken) mark.of = server;
         return mark;
     }
@@ -84,6 +88,7 @@ private:
         GraphNode node{layout_.proposer(proposer.number), radius, {}};
         node.isHexagon = true;
         Mark& mark = addServer(proposer, node);
+        if (isBlank_) return;
         if (proposer.retry.running)
             addTimerBadge(mark, radius, countdownOf(proposer.retry), Ink::muted);
         if (world_.up(proposer.server)) addWish(proposer, node.center - Point{0, radius + 14});
@@ -111,7 +116,7 @@ private:
         chip.text = elided(chip.text, room - 12, size::small, Weight::bold);
         const std::string own = valueWords(world_, proposer.wish);
         const Phrase words =
-            firstThatFits({isAdopted ? own + " →" : verb}, room - chip.size().width - 12);
+            firstLabelThatFits({isAdopted ? own + " →" : verb}, room - chip.size().width - 12);
         const double width = words.empty() ? 0 : textWidth(words.text, size::label) + 6;
         const double left = -(width + chip.size().width) / 2;
         Mark& mark = addMark(figure_, {"wish", name}, Role::note, at,
@@ -130,7 +135,7 @@ private:
         const Symbol value = learner.learned(board_.slot);
         GraphNode node{layout_.learner(learner.number), layout_.learnerRadius, {}};
         addServer(learner, node);
-        if (value == Symbol::none) return;
+        if (value == Symbol::none || isBlank_) return;
         ValueChip chip = chipOf(world_, value, learnedFact);
         chip.text = elided(chip.text, 46, size::small, Weight::bold);
         addValueChip(
@@ -141,7 +146,7 @@ private:
 
     // Whether this acceptor's vote is the one that the latest ballot has to follow.
     bool isDecisive(const protocol::Acceptor& acceptor) const {
-        if (!latest_ || !latest_->promises.contains(acceptor.server)) return false;
+        if (isBlank_ || !latest_ || !latest_->promises.contains(acceptor.server)) return false;
         const protocol::Vote& reported = latest_->reported[board_.slot];
         if (reported.none()) return false;
         const BoardCell& cell =
@@ -159,11 +164,13 @@ private:
     void addRow(const protocol::Acceptor& acceptor) {
         const Point center = layout_.acceptor(acceptor.number);
         const double height = layout_.rowPitch - std::min(7.0, layout_.rowPitch / 10);
-        const Box band{{0, -height / 2, layout_.grid.right() - center.x, height}, 8};
+        const double top = -layout_.cellHeight() / 2 - layout_.rowPitch / 16;
+        const Box band{{0, top, layout_.grid.right() - center.x, height}, 8};
         Mark& row = addMark(figure_, {"board", "row", protocol::textOf(world_, acceptor)},
                             Role::decoration, Layer::backdrop, center);
         row.add("band", band, filled(Ink::line)).style.opacity = 0.3;
-        if (isDecisive(acceptor)) row.add("overlap", band, filled(Ink::lit)).reveals = valueFact;
+        if (isDecisive(acceptor))
+            row.add("overlap", band, filled(Ink::lit)).reveals = quorumFact(Reply::promise);
         const protocol::Vote& vote = acceptor.accepted[board_.slot];
         const Phrase stored = roleLabel(world_, acceptor) + " stores: promised " +
                               revealing(promisedFact, plainBallot(world_, acceptor.promised), "?") +
@@ -173,12 +180,13 @@ private:
                                                     : valueWords(world_, vote.value) + " in " +
                                                           plainBallot(world_, vote.ballot),
                                         "?");
-        addServer(acceptor, {center, layout_.acceptorRadius, {}}).tip = stored;
+        Mark& server = addServer(acceptor, {center, layout_.acceptorRadius, {}});
+        if (!isBlank_) server.tip = stored;
         for (std::size_t column = 0; column < board_.columns.size(); ++column)
             addCell(column, acceptor);
         if (!isPointedAt(acceptor)) return;
         addMark(figure_, {"board", "stored"}, Role::note,
-                {layout_.area.x, layout_.grid.bottom() + 36}, stored + '.')
+                {layout_.area.x, layout_.grid.bottom() + 38}, stored + '.')
             .label("text", stored, {}, size::small, Weight::medium, Ink::text, Anchor::start);
     }
 
@@ -201,34 +209,40 @@ private:
         return row.empty() ? ItemId(kind, name) : ItemId(kind, row, name);
     }
 
+    // A vote or a lock covers the empty cell, which remains while a question hides them.
     void addCell(std::size_t index, const protocol::Acceptor& acceptor) {
         const BoardColumn& column = board_.columns[index];
         const BoardCell& cell = column.cells[acceptor.number];
         const Rect place = layout_.cell(index, acceptor.number);
         const Box box{around({}, {place.width, place.height}), std::min(8.0, place.height / 4)};
-        const std::string who = roleLabel(world_, acceptor);
         const std::string where =
             (column.isMerged ? " in ballots " : " in ballot ") + ballotsOf(column) + '.';
         Mark& mark = addMark(figure_, idOf("vote", column, protocol::textOf(world_, acceptor)),
-                             Role::entry, place.center(), who + " has not voted" + where);
-        mark.reveals = acceptedFact;
-        if (cell.state == BoardCell::State::vote) {
+                             Role::entry, place.center());
+        mark.add("answer-area", box, outlined(Ink::panel, Ink::line, 1.2, Dash::dashed));
+        std::string_view fact = acceptedFact;
+        Phrase state = revealing(fact, " has not voted", "'s cell");
+        if (isBlank_) {
+            state = "'s cell";
+        } else if (cell.state == BoardCell::State::vote) {
             const ValueChip chip = chipOf(world_, cell.value, {});
             const double fitting = (place.width - 8) / textWidth(chip.text, 1, Weight::bold);
             const double textSize =
-                std::clamp(std::min(fitting, 0.42 * place.height), size::small, size::title);
+                std::clamp(std::min(fitting, 0.46 * place.height), size::small, size::title);
             const bool isDim = isFaded(index, acceptor);
-            mark.add("box", box, filled(isDim ? chip.ink.soft() : chip.ink));
+            const Paint fill = isDim ? chip.ink.soft() : chip.ink;
+            mark.add("box", box, outlined(fill, fill, 1.4));
             mark.label("value", elided(chip.text, place.width - 2, textSize, Weight::bold), {},
                        textSize, Weight::bold, isDim ? chip.ink : chip.ink.on());
-            mark.description = who + " voted for " + chip.text + where;
-        } else if (cell.state == BoardCell::State::closed && scene_.shows(promiseNotation)) {
+            state = revealing(fact, " voted for " + chip.text, "'s cell");
+        } else if (cell.state == BoardCell::State::closed && scene_.showsPromises()) {
             addClosedBox(mark, box);
-            mark.description = who + " has promised not to vote" + where;
-            mark.reveals = promisedFact;
-        } else {
-            mark.add("box", box, outlined(Ink::panel, Ink::line, 1.2, Dash::dashed));
+            fact = promisedFact;
+            state = revealing(fact, " has promised not to vote", " has not voted");
         }
+        for (Part& part : std::span(mark.parts).subspan(1))
+            part.reveals = fact;
+        mark.description = roleLabel(world_, acceptor) + state + where;
     }
 
     void addHeading(std::size_t index) {
@@ -236,61 +250,90 @@ private:
         const Rect cell = layout_.cell(index, 0);
         const std::string number = ballotsOf(column);
         const std::string title = (column.isMerged ? "Ballots " : "Ballot ") + number;
-        const double room = cell.width + 10;
-        const bool hasRound = !column.isMerged && scene_.shows(roundNotation);
+        const double room = cell.width + std::min(24.0, layout_.pitch() / 7 + 3);
+        const bool hasRound = !column.isMerged && scene_.variant == BoardVariant::rounds;
+        std::vector<Phrase> wordings{title, number, column.isMerged ? "old" : "…"};
+        // After a retry, the columns are no longer under their proposers.
+        if (board_.columns.size() > layout_.proposers && !column.isMerged && !hasRound)
+            wordings.insert(
+                wordings.begin(),
+                title + " (" + roleLabel(world_, world_.proposerOf(column.ballot)) + ')');
         Mark& mark = addMark(figure_, idOf("ballot", column), Role::note,
-                             {cell.center().x, layout_.grid.y - 10}, title + '.');
-        mark.label("title", firstThatFits({title, number, column.isMerged ? "old" : "…"}, room),
-                   {0, hasRound ? -12.0 : 0.0}, size::label, Weight::semibold, Ink::text);
+                             {cell.center().x, layout_.grid.y - 8}, title + '.');
+        mark.label("title", firstLabelThatFits(wordings, room), {0, hasRound ? -14.0 : 0.0},
+                   size::label, Weight::semibold, Ink::text);
         if (hasRound)
             addMuted(mark, "round", elided(ballotLabel(world_, column.ballot), room, size::small),
-                     {0, 2});
+                     {});
     }
 
-    Phrase progressIn(const BoardColumn& column, double room) const {
+    Phrase tallyIn(const BoardColumn& column, double room) const {
         const auto tally = [&](int count, const char* noun, Reply reply) {
             const int needed = quorumSize(world_, reply);
-            return firstThatFits({towardGoal(text::count(count, noun), needed, quorumFact(reply)),
-                                  towardGoal(std::to_string(count), needed, quorumFact(reply)),
-                                  text::count(count, noun)},
-                                 room);
+            return firstLabelThatFits(
+                {towardGoal(text::count(count, noun), needed, quorumFact(reply)),
+                 towardGoal(std::to_string(count), needed, quorumFact(reply)),
+                 text::count(count, noun)},
+                room);
         };
         if (column.isMerged)
-            return firstThatFits({world_.chosenIn(board_.slot).empty() ? "none won" : ""}, room);
-        if (latest_ && isDeciding(*latest_) && scene_.shows(promiseNotation) &&
-            latest_->reported[board_.slot].ballot == column.ballot)
-            return firstThatFits({"highest reported", "highest"}, room);
-        if (!column.canWin && scene_.shows(promiseNotation))
-            return firstThatFits({"cannot win", "lost"}, room);
+            return firstLabelThatFits({world_.chosenIn(board_.slot).empty() ? "none won" : ""},
+                                      room);
         if (column.votes > 0) return tally(column.votes, "vote", Reply::acceptance);
         const protocol::Proposer& owner = world_.proposerOf(column.ballot);
         if (!owner.isIn(protocol::Phase::preparing, column.ballot) || owner.promises.empty() ||
-            !scene_.shows(promiseNotation))
+            !scene_.showsPromises())
             return {};
         return tally(countedPromises(world_, owner), "promise", Reply::promise);
+    }
+
+    // What follows from a column's cells and the quorums, which is for the student to work out
+    // during a question.
+    std::pair<Phrase, std::string_view> outlookOf(const BoardColumn& column, double room) const {
+        if (column.isMerged || !scene_.showsPromises()) return {};
+        if (latest_ && isDeciding(*latest_) &&
+            latest_->reported[board_.slot].ballot == column.ballot)
+            return {firstLabelThatFits({"highest reported", "highest"}, room),
+                    quorumFact(Reply::promise)};
+        if (column.canWin) return {};
+        return {firstLabelThatFits({"cannot win", "lost"}, room), quorumFact(Reply::acceptance)};
+    }
+
+    void addProgress(Mark& mark, const BoardColumn& column, double room) const {
+        const Phrase tally = tallyIn(column, room);
+        const auto [outlook, fact] = outlookOf(column, room);
+        const std::string name = "Ballot " + ballotsOf(column);
+        if (!tally.empty()) {
+            Part& part = mark.label("tally", tally, {}, size::label, Weight::semibold, Ink::muted);
+            part.reveals = column.votes > 0 ? acceptedFact : countFact(Reply::promise);
+            part.standsInFor = fact;
+            mark.description = name + ": " + tally + '.';
+        }
+        if (!outlook.empty()) {
+            mark.label("text", outlook, {}, size::label, Weight::semibold, Ink::muted).reveals =
+                fact;
+            mark.description = name + revealing(fact, ": " + outlook.text) + '.';
+        }
+        if (mark.description.empty()) mark.role = Role::decoration;
     }
 
     void addVerdict(std::size_t index) {
         const BoardColumn& column = board_.columns[index];
         const double room = layout_.pitch() - 6;
-        Mark mark = markAt(idOf("verdict", column), Role::note,
-                           {layout_.cell(index, 0).center().x, layout_.grid.bottom() + 14});
+        const Rect cell = layout_.cell(index, 0);
+        Mark& mark = addMark(figure_, idOf("verdict", column), Role::note,
+                             {cell.center().x, layout_.grid.bottom() + 18});
         mark.reveals = chosenFact;
-        if (column.chosen.empty()) {
-            const Phrase words = progressIn(column, room);
-            if (words.empty()) return;
-            mark.description = "Ballot " + ballotsOf(column) + ": " + words + '.';
-            mark.label("text", words, {}, size::label, Weight::semibold, Ink::muted);
-        } else {
-            const Ink ink = world_.chosenIn(board_.slot).size() > 1 ? Ink::no : Ink::leader;
-            const std::string full = valueWords(world_, column.chosen.back()) + " is chosen";
-            const Phrase words = firstThatFits({full, "chosen", "won"}, room - 10);
-            const double width = textWidth(words.text, size::label, Weight::semibold) + 12;
-            mark.description = full + '.';
-            mark.add("pill", Box{around({}, {width, 21}), 6}, filled(ink));
-            mark.label("text", words, {}, size::label, Weight::semibold, ink.on());
-        }
-        figure_.marks.push_back(std::move(mark));
+        mark.add("answer-area", Box{around({}, {cell.width, 26}), 6}, filled(Ink::ground))
+            .style.opacity = 0;
+        if (column.chosen.empty()) return addProgress(mark, column, room);
+        const Ink ink = world_.chosenIn(board_.slot).size() > 1 ? Ink::no : Ink::leader;
+        const std::string full = valueWords(world_, column.chosen.back()) + " is chosen";
+        const Phrase words = firstLabelThatFits({full, "chosen", "won"}, room - 10);
+        const double width = textWidth(words.text, size::label, Weight::semibold) + 12;
+        mark.description = full + '.';
+        mark.add("pill", Box{around({}, {width, 21}), 6}, filled(ink));
+        mark.label("text", words, {}, size::label, Weight::semibold, ink.on());
     }
 
     void addSlotTabs() {
@@ -298,7 +341,7 @@ private:
         const protocol::Slot last =
             std::min(std::max(lastSlot(world_), board_.slot), std::max(tabs, board_.slot + 3));
         const double width = textWidth(std::to_string(last), size::label, Weight::semibold) + 14;
-        Point at{layout_.area.x, layout_.grid.bottom() + 55};
+        Point at{layout_.area.x, layout_.grid.bottom() + 56};
         addMuted(addMark(figure_, {"board", "slots"}, Role::decoration, at), "title", "Slot", {},
                  Anchor::start);
         at.x += 30 + width / 2;
@@ -325,6 +368,7 @@ private:
     const Board& board_;
     const BoardLayout& layout_;
     const protocol::World& before_;
+    const bool isBlank_;
     const protocol::Proposer* latest_ = nullptr;  // the one with the highest ballot
 };
 
@@ -343,14 +387,21 @@ protocol::Slot shownSlot(const protocol::World& world, const ViewState& view) {
 
 void addClosedCellIcon(Mark& mark) { addClosedBox(mark, Box{around({}, {56, 26}), 7}); }
 
-Panel boardPanel(const Moment& moment, const ViewState& view) {
+bool hasBoard(const Figure& figure) {
+    return std::ranges::any_of(figure.marks,
+                               [](const Mark& mark) { return mark.id.kind() == "board"; });
+}
+
+Panel boardPanel(const Moment& moment, const ViewState& view, BoardVariant variant) {
     const auto& world = moment.after->as<protocol::World>();
-    const auto draw = [&world, moment, view](Figure& figure, const Rect& area) {
+    const auto draw = [&world, moment, view, variant](Figure& figure, const Rect& area) {
+        if (hasBoard(figure)) return;  // in another variant
         // If the cluster is shown too, the messages travel there.
         const ItemId first("server", world.setup->name(serverAt(0)));
-        const bool hasTraffic = !findMark(figure, first.key());
+        const bool hasTraffic = !findMark(figure, first.key()) && !view.needs.blanks;
         const Board board = boardOf(world, shownSlot(world, view));
-        const BoardScene scene{moment, world, view, board, {world, board.columns.size(), area}};
+        const BoardScene scene{moment, world, view, board, {world, board.columns.size(), area},
+                               variant};
         BoardPainter(figure, scene).draw();
         if (hasTraffic) addBoardTraffic(figure, scene);
     };
@@ -361,7 +412,13 @@ Panel boardPanel(const Moment& moment, const ViewState& view) {
         44 + 50 * columns + (world.learners.empty() ? 0 : 84),
         std::max(142 + 28 * rows + tabs, 46 * static_cast<double>(world.learners.size()))};
     const Size preferred{std::max(520.0, 1.3 * least.width), std::max(400.0, least.height)};
-    return {"board", {{Dock::center, least, preferred}}, draw, PanelKind::extra};
+    constexpr const char* names[] = {"board", "board:votes", "board:rounds"};
+    Panel panel{names[static_cast<std::size_t>(variant)],
+                {{Dock::center, least, preferred}},
+                draw,
+                PanelKind::extra};
+    if (view.needs.still) return stillPanel(std::move(panel));
+    return panel;
 }
 
 }  // namespace lockstep::figures::paxos

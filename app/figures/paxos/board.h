@@ -2,19 +2,28 @@
 // The panel `board`. Servers keep their places, and the columns share the width between them.
 #pragma once
 
-#include "figures/paxos/board_model.h"
 #include "figures/paxos/scene.h"
+#include "paxos/board.h"
 
 namespace lockstep::figures::paxos {
+
+using protocol::Board;
+using protocol::BoardCell;
+using protocol::BoardColumn;
 
 // The columns' headings.
 inline constexpr const char* ballotNotation = "ballot";
 // Locks and the word "Promise".
 inline constexpr const char* promiseNotation = "promise";
-// A ballot as scripts write it, such as 2.P1, under its plain number.
-inline constexpr const char* roundNotation = "round";
 
-Panel boardPanel(const Moment& moment, const ViewState& view);
+enum class BoardVariant : std::uint8_t {
+    plain,
+    votes,   // without promiseNotation
+    rounds,  // with each ballot as scripts write it, such as 2.P1, under its plain number
+};
+
+Panel boardPanel(const Moment& moment, const ViewState& view, BoardVariant variant);
+bool hasBoard(const Figure& figure);
 
 void addClosedCellIcon(Mark& mark);
 
@@ -25,6 +34,9 @@ struct BoardLayout {
     Point acceptor(std::size_t number) const;
     Point learner(std::size_t number) const;
     Rect cell(std::size_t column, std::size_t row) const;
+    double cellHeight() const { return std::max(0.6 * rowPitch, std::min(0.7 * rowPitch, 24.0)); }
+    // The height at which Prepare and Promise travel along a row, below its cells.
+    double track(std::size_t row) const;
     double pitch() const { return grid.width / static_cast<double>(columns); }
     // Where a proposer's link turns down into the lane on the right of a column.
     Point laneTop(std::size_t number, std::size_t column) const;
@@ -41,8 +53,12 @@ struct BoardScene {
     const ViewState& view;
     const Board& board;
     BoardLayout layout;
+    BoardVariant variant;
 
-    bool shows(const char* notation) const { return !view.hides(notation); }
+    bool showsBallots() const { return !view.hides(ballotNotation); }
+    bool showsPromises() const {
+        return variant != BoardVariant::votes && !view.hides(promiseNotation);
+    }
 };
 
 // Adds the links, the partition and the messages, once everything else is drawn.

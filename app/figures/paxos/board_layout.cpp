@@ -59,7 +59,11 @@ Point BoardLayout::learner(std::size_t number) const {
 
 Rect BoardLayout::cell(std::size_t column, std::size_t row) const {
     const Rect span = cellSpan(grid, column, columns);
-    return around({span.center().x, acceptor(row).y}, {span.width, 0.7 * rowPitch});
+    return around({span.center().x, acceptor(row).y}, {span.width, cellHeight()});
+}
+
+double BoardLayout::track(std::size_t row) const {
+    return acceptor(row).y + std::min(cellHeight() / 2 + 9.5, rowPitch / 2);
 }
 
 Point BoardLayout::laneTop(std::size_t number, std::size_t column) const {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The board's links and messages. A message travels in the lane beside its ballot's column.
+// The board's links and messages. A link runs down the lane beside its ballot's column. From there,
+// Prepare sweeps left along a row, Promise returns with the last vote, and Accept enters its cell.
 #include <iterator>
 #include <map>
 #include <set>
 
 #include "drawing/bounds.h"
+#include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/partition_line.h"
@@ -12,6 +14,28 @@
 
 namespace lockstep::figures::paxos {
 namespace {
+
+// addGraphTraffic() keeps a message this far to the right of its way.
+Point sideOf(const Flight& way) {
+    const Point along = unit(way.to - way.from);
+    return Point{-along.y, along.x} * 9;
+}
+
+// The way on which a message moves from one x to the other at this height.
+Flight levelWay(double from, double to, double y) {
+    const Point side = sideOf({{from, y}, {to, y}});
+    return {Point{from, y} - side, Point{to, y} - side};
+}
+
+// Writes the message's name on the message itself, if one of the wordings fits.
+void nameOnChip(GraphMessage& message, const std::vector<std::string>& wordings, double width) {
+    std::string text = firstThatFits(wordings, width - 8, size::small, Weight::bold);
+    if (text.empty() || message.state != GraphMessage::State::inFlight) return;
+    message.chip.text = std::move(text);
+    if (!message.chip.ink) message.chip.ink = Ink::follower;
+    message.label = {};
+    message.hasTrail = false;
+}
 
 class BoardTraffic {
 public:
@@ -66,7 +90,7 @@ private:
         } else if (const auto* accept = std::get_if<protocol::Accept>(&packet.body)) {
             message.chip = chipOf(world_, accept->proposal.value, valueFact);
         } else if (const auto* promise = std::get_if<protocol::Promise>(&packet.body)) {
-            if (!scene_.shows(promiseNotation)) message.label = "Reply";
+            if (!scene_.showsPromises()) message.label = "Reply";
             for (const protocol::Proposal& report : promise->accepted)
                 if (report.slot == board_.slot)
                     message.chip = chipOf(world_, report.value, acceptedFact);
@@ -96,7 +120,7 @@ private:
     void connect(GraphMessage& message, Point from, Point to, const Flight& way) {
         if (message.chip.ink && message.state == GraphMessage::State::inFlight) {
             // Labels avoid only a small disc around each message, and a chip is wider.
-            const Point right{way.from.y < way.to.y ? -9.0 : 9.0, 0};
+            const Point right = sideOf(way);
             const Size size = message.chip.size();
             chipLanes_.push_back(
                 united(around(way.from + right, size), around(way.to + right, size)));
@@ -130,24 +154,121 @@ private:
         const bool isOwn = body && protocol::ballotOf(*body).proposer == proposer->number;
         const std::size_t column =
             isOwn ? board_.columnOf(protocol::ballotOf(*body)) : board_.columnOf(*proposer);
-        // The messages of a broadcast set out one behind the other.
-        constexpr double spacing = 18;
         const Point top = layout_.laneTop(proposer->number, column);
-        const Point upper{top.x, top.y + spacing * (static_cast<double>(row) + 0.5)};
-        const Point lower{top.x, layout_.acceptor(row).y + 6};
         // Each lane has an end of its own, hidden behind the proposer.
         const Point hub =
             layout_.proposer(proposer->number) + Point{0.1 * static_cast<double>(column), 0};
-        const Point cell = layout_.cell(column, row).center();
         if (column != board_.columnOf(*proposer) &&
             message.state == GraphMessage::State::inFlight) {
             const ItemId id("lane", proposer->number, column, row);
             if (!findMark(figure_, id.key()))
                 addMark(figure_, id, Role::decoration, Layer::links)
-                    .add("line", lanePath(*proposer, column, row), stroked(Ink::muted, 0.7));
+                    .add("line", lanePath(*proposer, column, row), stroked(Ink::muted, 1));
         }
-        isRequest ? connect(message, hub, cell, {upper, lower})
-                  : connect(message, cell, hub, {lower, upper});
+        // The replies to a broadcast arrive one behind the other.
+        constexpr double spacing = 18;
+        const Point upper{top.x, top.y + spacing * (static_cast<double>(row) + 0.5)};
+        const Point lower{top.x, layout_.acceptor(row).y + 6};
+        Flight way = isRequest ? Flight{upper, lower} : Flight{lower, upper};
+        Point end = layout_.cell(column, row).center();
+        // A blocked message dies in its lane, and any other leaves its cross beside its row.
+        const bool isBlocked =
+            servers_.isCut(from.index, to.index) || servers_.isSeparated(from.index, to.index);
+        if (!isBlocked && message.state == GraphMessage::State::lost) {
+            (isRequest ? way.from : way.to) = lower - Point{0, std::min(36.0, layout_.rowPitch)};
+        } else if (!isBlocked && body) {
+            const RowPlace place{row, column, top.x};
+            if (std::holds_alternative<protocol::Prepare>(*body)) {
+                way = prepareWay(message, place);
+                end = layout_.acceptor(row);
+            } else if (const auto* promise = std::get_if<protocol::Promise>(body)) {
+                way = promiseWay(message, *promise, place);
+                end = layout_.acceptor(row) + Point{0.1, 0};
+            } else if (const auto* accept = std::get_if<protocol::Accept>(body)) {
+                way = acceptWay(message, accept->proposal.value, place);
+                end.x += 0.1;
+            }
+        }
+        isRequest ? connect(message, hub, end, way) : connect(message, end, hub, way);
+    }
+
+    // Where a message enters or leaves its row.
+    struct RowPlace {
+        std::size_t row;
+        std::size_t column;
+        double lane;
+    };
+
+    // The left and right ends of a message's stretch of the track, which is never too short to see.
+    std::pair<double, double> stretchOf(const GraphMessage& message, double left,
+                                        double right) const {
+        constexpr double minLength = 24;
+        const double half = message.chip.size().width / 2;
+        right = std::min(right, layout_.grid.right() - half);
+        left = std::max(std::min(left, right - minLength), layout_.grid.x + half);
+        return {left, std::max(right, left + minLength)};
+    }
+
+    // From the lane to the bottom of an acceptor or of a cell.
+    void addTrack(const GraphMessage& message, const RowPlace& place, Point end) {
+        if (message.state != GraphMessage::State::inFlight) return;
+        const double y = layout_.track(place.row);
+        Path path;
+        path.moveTo({place.lane, layout_.acceptor(place.row).y}).lineTo({place.lane, y});
+        path.lineTo({end.x, y}).lineTo({end.x, std::min(end.y, y)});
+        const bool hasVote = message.chip.ink && message.chip.ink != Ink::follower;
+        Mark& mark = addMark(figure_, {"track", message.id.number().value_or(0)}, Role::decoration,
+                             Layer::links);
+        mark.reveals = message.chip.reveals;
+        mark.add("line", std::move(path),
+                 hasVote ? stroked(message.chip.ink, 1.8) : stroked(Ink::muted, 1));
+    }
+
+    Point bottomOfAcceptor(std::size_t row) const {
+        return layout_.acceptor(row) + Point{0, layout_.acceptorRadius};
+    }
+
+    Flight prepareWay(GraphMessage& message, const RowPlace& place) {
+        nameOnChip(message, {"← " + message.label.text}, layout_.grid.width / 2);
+        addTrack(message, place, bottomOfAcceptor(place.row));
+        const auto [left, right] = stretchOf(message, 0, place.lane);
+        return levelWay(right, left, layout_.track(place.row));
+    }
+
+    Flight promiseWay(GraphMessage& message, const protocol::Promise& promise,
+                      const RowPlace& place) {
+        Point start = bottomOfAcceptor(place.row);
+        std::string report = scene_.showsPromises() ? "no vote" : "no vote yet";
+        for (const protocol::Proposal& vote : promise.accepted) {
+            if (vote.slot != board_.slot) continue;
+            const Rect cell = layout_.cell(board_.columnOf(vote.ballot), place.row);
+            start = {cell.center().x, cell.bottom()};
+            const std::string value = valueWords(world_, vote.value);
+            report = scene_.showsPromises() ? value + " in " + plainBallot(world_, vote.ballot)
+                                            : "voted " + value;
+        }
+        std::vector<std::string> wordings{report + " →"};
+        if (scene_.showsPromises()) wordings.insert(wordings.begin(), "Promise: " + wordings[0]);
+        message.chip.reveals = acceptedFact;
+        nameOnChip(message, wordings, 0.6 * layout_.grid.width);
+        addTrack(message, place, start);
+        const auto [left, right] = stretchOf(message, start.x, place.lane);
+        return levelWay(left, right, layout_.track(place.row));
+    }
+
+    Flight acceptWay(GraphMessage& message, Symbol value, const RowPlace& place) const {
+        const Rect cell = layout_.cell(place.column, place.row);
+        const std::string name = valueWords(world_, value);
+        nameOnChip(message, {scene_.showsBallots() ? "Accept " + name : name},
+                   layout_.pitch() - cell.width - 8);
+        const double outside = cell.right() + message.chip.size().width / 2;
+        const double start = std::max(place.lane, std::min(outside + 8, layout_.grid.right() - 24));
+        const BoardCell::State state = board_.columns[place.column].cells[place.row].state;
+        const bool bounces = state == BoardCell::State::vote ||
+                             (state == BoardCell::State::closed && scene_.showsPromises());
+        return levelWay(start,
+                        bounces ? std::min(outside - cell.width / 5, start - 16) : cell.center().x,
+                        cell.center().y);
     }
 
     Path lanePath(const protocol::Proposer& proposer, std::size_t column, std::size_t row) const {
@@ -203,8 +324,16 @@ private:
                 .emplace_back(markAt(isOwn ? link : ItemId("lane", ++extraLanes_),
                                      isOwn ? Role::link : Role::decoration, Layer::links, {},
                                      isOwn ? describeLink(servers_, a.index, b.index) : ""));
-        mark.add("line", std::move(path), stroked(ink ? ink : Ink::muted, ink ? 1.8 : 0.7))
-            .style.opacity = isShown ? 1 : 0;
+        Part& line = mark.add("line", path, stroked(ink ? ink : Ink::muted, ink ? 1.8 : 1));
+        line.style.opacity = isShown ? 1 : 0;
+        if (ink) {
+            const std::string_view fact =
+                ink == Ink::muted ? countFact(Reply::promise) : acceptedFact;
+            line.reveals = fact;
+            Part& idle = mark.add("idle-line", std::move(path), stroked(Ink::muted, 1));
+            idle.standsInFor = fact;
+            idle.style.opacity = 0;
+        }
         if (isCut) {
             mark.add("cut-disc", Circle{sign, 7}, filled(Ink::no)).role = PartRole::cutSign;
             mark.add("cut", crossGlyph(sign, 7), stroked(Ink::no.on(), 1.6)).role =
@@ -239,7 +368,7 @@ private:
     KeepClear obstacles() const {
         KeepClear clear{layout_.area, {}, chipLanes_};
         for (const Mark& mark : figure_.marks)
-            if (mark.layer > Layer::links && (mark.role != Role::entry || mark.parts.size() > 1))
+            if (mark.layer > Layer::links && (mark.parts.size() > 1 || !mark.find("answer-area")))
                 clear.rects.push_back(boundsOf(mark));
         return clear;
     }

@@ -74,7 +74,10 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
                     describe(world),
                     {tierGraphPanel("cluster", cluster, moment, view)}};
     std::vector<Panel>& panels = diagram.panels;
-    if (!view.needs.still && !view.needs.miniature) panels.push_back(boardPanel(moment, view));
+    if (!view.needs.miniature) panels.push_back(boardPanel(moment, view, BoardVariant::plain));
+    if (!view.needs.miniature && !view.needs.still)
+        for (const BoardVariant variant : {BoardVariant::votes, BoardVariant::rounds})
+            panels.push_back(boardPanel(moment, view, variant));
     if (world.dials.multi) {
         // A new figure shows only the slots.
         if (view.needs.still) panels[0].kind = PanelKind::optional;
@@ -168,7 +171,7 @@ void addTo(FigureCatalog& catalog) {
           acceptedFact, acceptedInSlotFact, learnedFact, learnedInSlotFact, membersFact,
           countFact(Reply::promise), countFact(Reply::acceptance)})
         topic.stateFacts.emplace_back(fact);
-    topic.notation = {ballotNotation, promiseNotation, roundNotation};
+    topic.notation = {ballotNotation, promiseNotation};
     topic.drawsBlanks = true;
     topic.editor = editor();
     catalog.add(std::move(topic));

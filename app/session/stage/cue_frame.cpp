@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "figures/notation.h"
 #include "session/lesson/hidden_flaws.h"
 #include "session/playback/situation.h"
 #include "session/stage/second_lane.h"
@@ -59,9 +60,10 @@ drawing::Figure frameOfCue(const figures::TopicFigures& topic, const Timeline& t
     figure.size = size;
     figure.time = time.count();
     if (cue.sentence.empty()) return figure;
-    figure.title = cue.plainSentence();
+    figure.title = figures::inNotationOf(figure, cue.plainSentence(), timeline.moment());
     if (!hasCallout) return figure;
-    const figures::CueCard card = cardOf(cue, timeline.setup());
+    figures::CueCard card = cardOf(cue, timeline.setup());
+    card.sentence = figures::inNotationOf(figure, cue.sentence, timeline.moment());
     addCueCard(figure, card, placeCueCard(figure, card, figure.time), figure.time);
     return figure;
 }

@@ -13,9 +13,8 @@ std::vector<PanelChoice::Entry> PanelChoice::list(const figures::Diagram& diagra
     for (const figures::Panel& panel : diagram.panels) {
         const bool fits = std::count(automatic.begin(), automatic.end(), panel.name) > 0;
         const auto choice = chosen_.find(panel.name);
-        // A still rendering is not another panel, so it is listed only if a lesson asks for it.
-        if (!fits && choice == chosen_.end() && panel.name.ends_with(figures::stillSuffix))
-            continue;
+        // A variant, such as NAME:still, is not another panel, so only a lesson can ask for it.
+        if (!fits && choice == chosen_.end() && panel.name.find(':') != std::string::npos) continue;
         entries.push_back({panel.name, choice != chosen_.end() ? choice->second : fits, fits,
                            panel.kind == figures::PanelKind::extra});
     }

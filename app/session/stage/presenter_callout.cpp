@@ -4,6 +4,7 @@
 #include <span>
 
 #include "base/message.h"
+#include "figures/notation.h"
 #include "session/run/simulation.h"
 #include "session/sandbox/current_rule.h"
 #include "session/stage/presenter.h"
@@ -137,14 +138,17 @@ figures::CueCard Presenter::card(const Cue& shown, figures::Controls* controls) 
 void Presenter::addCard(drawing::Figure& figure, figures::Controls* controls) {
     const Cue* shown = cue();
     if (!shown) return placed_.reset();
-    const figures::CueCard content = card(*shown, controls);
+    const Moment moment = simulation_.run.timeline().moment();
+    figures::CueCard content = card(*shown, controls);
+    content.sentence = figures::inNotationOf(figure, content.sentence, moment);
+    content.reason = figures::inNotationOf(figure, content.reason, moment);
     const drawing::Time time = simulation_.run.shownTime().count();
     const CueKey key(shown->branch, shown->step, shown->sentence);
     if (!placed_ || placed_->cue != key || placed_->size != figure.size ||
         placed_->isOpen != isWhyOpen())
         placed_ = {key, figure.size, isWhyOpen(), placeCueCard(figure, content, time)};
     addCueCard(figure, content, placed_->place, time);
-    figure.title = shown->plainSentence();
+    figure.title = withoutEmphasis(content.sentence);
 }
 
 }  // namespace lockstep::session

@@ -8,6 +8,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
+#include "figures/notation.h"
 #include "kernel/short_text.h"
 #include "session/commands/commands.h"
 #include "session/run/run_queries.h"
@@ -150,8 +151,9 @@ msg::Stage Stage::view() {
             if (command.action && refusalOf(command, *this)) refused.emplace_back(command.id);
     }
     const session::Cue* cue = presenter.cue();
-    return {.sentence = cue ? cue->plainSentence() : "",
-            .reason = presenter.reason(),
+    const Moment moment = timeline().moment();
+    return {.sentence = figures::inNotationOf(*figure_, cue ? cue->plainSentence() : "", moment),
+            .reason = figures::inNotationOf(*figure_, presenter.reason(), moment),
             .step = timeline().step(),
             .steps = timeline().stepCount(),
             .flawedSteps = session::flawedSteps(timeline()),

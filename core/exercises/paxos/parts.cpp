@@ -53,6 +53,18 @@ std::vector<Arrival> arrivalsIn(const Request& request) {
     return arrivals;
 }
 
+Snapshot worldAtQuestion(const Request& request) {
+    Snapshot snapshot = request.run.world().clone();
+    if (request.start < request.run.step()) {
+        request.run.visitSteps(
+            request.start + 1, request.start + 1,
+            [&](Step, const AnyWorld& before, const AnyWorld&, const Events&) {
+                snapshot = before.clone();
+            });
+    }
+    return snapshot;
+}
+
 ServerId serverIn(const Request& request) {
     constexpr ServerId nobody{UINT16_MAX};
     if (request.arguments.size() != 1) return nobody;
@@ -158,6 +170,14 @@ void addTo(Registry& registry) {
          suggestRoles<&World::proposers>},
         {"paxos", "members", "", "Fill in the acceptors that decide each slot.",
          false, buildMembers},
+        {"paxos", "closed", "", "Mark every cell that is closed.", true,
+         buildClosed},
+        {"paxos", "possible", "",
+         "Mark every ballot that can still choose a value.", true,
+         buildPossible},
+        {"paxos", "proposal", "PROPOSER",
+         "Fill in the value that the proposer must propose.", false,
+         buildProposal, suggestRoles<&World::proposers>},
         {"paxos", "node", "SERVER",
          "Decide using only the message and your own state.", false, buildNode},
     };

@@ -46,6 +46,7 @@ struct Arrival {
 // Those after the question, or in the whole run if there is no outcome. Empty
 // for an outcome that is too long to ask about.
 std::vector<Arrival> arrivalsIn(const Request& request);
+Snapshot worldAtQuestion(const Request& request);
 // The server that the first argument names; without one, an id with no role.
 ServerId serverIn(const Request& request);
 
@@ -75,6 +76,9 @@ std::optional<Sheet> buildValues(const Request& request, std::string& error);
 std::optional<Sheet> buildChosen(const Request& request, std::string& error);
 std::optional<Sheet> buildLog(const Request& request, std::string& error);
 std::optional<Sheet> buildMembers(const Request& request, std::string& error);
+std::optional<Sheet> buildClosed(const Request& request, std::string& error);
+std::optional<Sheet> buildPossible(const Request& request, std::string& error);
+std::optional<Sheet> buildProposal(const Request& request, std::string& error);
 std::optional<Sheet> buildNode(const Request& request, std::string& error);
 
 // Continues both scripts, which so far hold only the node's decision.

@@ -172,18 +172,6 @@ bool fitsOtherAlpha(World world, std::size_t item, const Values& values) {
     return false;
 }
 
-Snapshot worldAtQuestion(const Request& request) {
-    Snapshot snapshot = request.run.world().clone();
-    if (request.start < request.run.step()) {
-        request.run.visitSteps(
-            request.start + 1, request.start + 1,
-            [&](Step, const AnyWorld& before, const AnyWorld&, const Events&) {
-                snapshot = before.clone();
-            });
-    }
-    return snapshot;
-}
-
 // The most acceptors that hold one proposal, and the most that hold one value.
 std::pair<int, int> countMatches(const World& world, Slot slot) {
     int sameVote = 0;

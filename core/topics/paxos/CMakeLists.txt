@@ -4,6 +4,7 @@
 lockstep_optimise(2)
 add_library(lockstep_paxos STATIC
   acceptor.cpp
+  board.cpp
   decision.cpp
   exploring.cpp
   facts.cpp
@@ -26,9 +27,10 @@ target_link_libraries(lockstep_paxos
   PUBLIC lockstep_kernel
   PRIVATE lockstep_reach)
 
-# The planner is a separate unit, so that it does not affect inlining in the rules.
+# The planner and the board are separate units, so that they do not affect inlining in the rules.
 set(planner reach.cpp reach_ballots.cpp)
 set_target_properties(lockstep_paxos PROPERTIES UNITY_BUILD_MODE GROUP)
 get_target_property(sources lockstep_paxos SOURCES)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rules)
 set_source_files_properties(${planner} PROPERTIES UNITY_GROUP planner)
+set_source_files_properties(board.cpp PROPERTIES UNITY_GROUP board)
