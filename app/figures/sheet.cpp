@@ -173,7 +173,11 @@ bool addAnchoredCells(Figure& figure, const ShapedCells& cells) {
         const Rect anchor = boundsOf(*found);
         if (const Part* area = found->find("answer-area")) {
             const Rect box = moved(boundsOf(*area), found->place);
-            std::erase_if(figure.marks, [&](const Mark& mark) { return mark.id == id; });
+            // A message's label may have taken the empty space.
+            std::erase_if(figure.marks, [&](const Mark& mark) {
+                const bool isLabel = mark.layer == Layer::labels && !mark.of.empty();
+                return mark.id == id || (isLabel && overlap(boundsOf(mark), box));
+            });
             cells.add(figure, i, box);
             continue;
         }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "figures/notation.h"
 #include "frames/frame.h"
 #include "kernel/causes.h"
 #include "kernel/setting_facts.h"
@@ -70,8 +71,9 @@ std::string whyFalse(const Frame& frame) {
     std::string pattern = cue.options.condition;
     if (situation) {
         pattern = (isSteady ? situation->spec->lasts : situation->spec->begins).name;
-        if (const std::string now = situation->headline(run.world()); now != cue.plainSentence())
-            return "should say “" + now + "” by now";
+        const std::string now =
+            figures::inNotationOf(frame.figure, situation->headline(run.world()), run.moment());
+        if (now != cue.plainSentence()) return "should say “" + now + "” by now";
     } else if (const Event* event = frame.event()) {
         const lesson::Sandbox::Wording& wording = session::wordingOf(*event, contentOf(frame));
         pattern = wording.condition.name;

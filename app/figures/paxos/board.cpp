@@ -144,9 +144,11 @@ private:
             "value", chip, {});
     }
 
-    // Whether this acceptor's vote is the one that the latest ballot has to follow.
+    // Whether this acceptor's vote is the one that the latest ballot has to follow. A frame has no
+    // glow to show that with.
     bool isDecisive(const protocol::Acceptor& acceptor) const {
-        if (isBlank_ || !latest_ || !latest_->promises.contains(acceptor.server)) return false;
+        if (scene_.view.needs.still || !latest_ || !latest_->promises.contains(acceptor.server))
+            return false;
         const protocol::Vote& reported = latest_->reported[board_.slot];
         if (reported.none()) return false;
         const BoardCell& cell =

@@ -216,7 +216,7 @@ std::optional<Sheet> buildPossible(const Request& request, std::string& error) {
     if (!boards) return {};
     const auto& world = request.run.world().as<World>();
     Sheet sheet = sheetOnBoard(
-        text::message("A ballot needs {quorum}. One that has them counts too.",
+        text::message("A ballot needs {quorum}, which it may already have.",
                       {{"quorum", text::count(world.quorum2(), "vote")}}));
     std::vector<Explanation> explanations;
     for (const BoardColumn& column : boards->outcome.columns) {
