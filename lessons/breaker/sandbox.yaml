@@ -78,7 +78,7 @@ scenarios:
       expect checkouts-failed = 4
       note "In the same outage, 20 checkouts failed without a breaker. With one, only 4 failed." at failed-checkouts beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
       run 500 ms
-      note "The breaker moves among these three states. Drag the errors slider: can you make the breaker open and close over and over?" at "state/closed" show states sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
+      note "The breaker has these three states. Drag the errors slider: can you make it open and close repeatedly?" at "state/closed" show states history sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
