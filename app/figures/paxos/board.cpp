@@ -62,7 +62,10 @@ private:
     Mark& addServer(const One& role, GraphNode node) {
         const ItemId server("server", world_.setup->name(role.server));
         const bool isTaken = findMark(figure_, server.key()) != nullptr;
-        node.name = elided(roleLabel(world_, role), 2 * node.radius - 7, size::small, Weight::bold);
+        const std::string label = roleLabel(world_, role);
+        node.name = elided(label, 2 * node.radius - 7, size::small, Weight::bold);
+        const bool isNamedBeside =
+            std::is_same_v<One, protocol::Acceptor> && node.name != label && nameGutter(world_) > 0;
         node.isDown = !world_.up(role.server);
         if (const int slow = world_.cluster.machine(role.server).slow;
             slow > 1 && node.radius >= 22)
@@ -70,9 +73,13 @@ private:
         if (node.isDown && !node.isHexagon && node.radius >= 26) node.state = "down";
         const ItemId id =
             isTaken ? ItemId("board", "role", protocol::textOf(world_, role)) : server;
-        Mark& mark = addNode(figure_, id, node,
-                             isBlank_ ? Phrase(node.name + '.') : sentenceOf(world_, role));
+        Mark& mark =
+            addNode(figure_, id, node, isBlank_ ? Phrase(label + '.') : sentenceOf(world_, role));
         if (isTaken) mark.of = server;
+        if (!isNamedBeside) return mark;
+        std::erase_if(mark.parts, [](const Part& part) { return part.key == "name"; });
+        mark.label("name", elided(label, maxNameWidth, size::small, Weight::bold),
+                   {-node.radius - nameGap, 0}, size::small, Weight::bold, Ink::text, Anchor::end);
         return mark;
     }
 
@@ -411,7 +418,7 @@ Panel boardPanel(const Moment& moment, const ViewState& view, BoardVariant varia
     const auto columns = static_cast<double>(maxBoardColumns(world));
     const double tabs = world.dials.multi ? 22 : 0;
     const Size least{
-        44 + 50 * columns + (world.learners.empty() ? 0 : 84),
+        nameGutter(world) + 44 + 50 * columns + (world.learners.empty() ? 0 : 84),
         std::max(142 + 28 * rows + tabs, 46 * static_cast<double>(world.learners.size()))};
     const Size preferred{std::max(520.0, 1.3 * least.width), std::max(400.0, least.height)};
     constexpr const char* names[] = {"board", "board:votes", "board:rounds"};

@@ -27,6 +27,11 @@ bool hasBoard(const Figure& figure);
 
 void addClosedCellIcon(Mark& mark);
 
+// The space left of the acceptors for a lesson's names, if they may be too long for the circles.
+double nameGutter(const protocol::World& world);
+inline constexpr double maxNameWidth = 90;
+inline constexpr double nameGap = 15;  // leaves room for the letter of a partition's side
+
 struct BoardLayout {
     BoardLayout(const protocol::World& world, std::size_t columnCount, const Rect& space);
 

@@ -18,6 +18,14 @@ Rect cellSpan(const Rect& grid, std::size_t index, std::size_t count) {
 
 }  // namespace
 
+double nameGutter(const protocol::World& world) {
+    constexpr double smallestCircle = 18;
+    double widest = 0;
+    for (const protocol::Acceptor& acceptor : world.acceptors)
+        widest = std::max(widest, textWidth(roleLabel(world, acceptor), size::small, Weight::bold));
+    return widest > smallestCircle ? std::min(widest, maxNameWidth) + nameGap : 0;
+}
+
 BoardLayout::BoardLayout(const protocol::World& world, std::size_t columnCount, const Rect& space)
     : columns(columnCount), proposers(world.proposers.size()), learners(world.learners.size()) {
     const auto rows = static_cast<double>(world.acceptors.size());
@@ -29,7 +37,7 @@ BoardLayout::BoardLayout(const protocol::World& world, std::size_t columnCount, 
         std::clamp(std::min(flexible / (rows + 1) / 2.3, space.width / across / 3.6), 13.0, 30.0);
     rowPitch = std::min(76.0, (flexible - 2 * proposerRadius) / rows);
     acceptorRadius = std::min({26.0, rowPitch / 2 - 1.5, space.width / 18});
-    const double left = 2 * acceptorRadius + 14;
+    const double left = nameGutter(world) + 2 * acceptorRadius + 14;
     const double right = learners == 0 ? 0 : std::clamp(space.width / 4.5, 84.0, 130.0);
     const double width = std::min(space.width - left - right, 208 * std::max(across, 1.4));
     const double top = fixed - footer + 2 * proposerRadius;
