@@ -15,7 +15,7 @@ scenarios:
       service 300 ms
       branch "Round robin"
       run until queue.A >= 10 and finished = 9
-      note "One server cannot keep up. Each dot is a request, and it turns red as it waits." at A hide balancer algorithm scores capacity shares speed latency offer "Add two servers" why "Six requests arrive each second, but at 300 ms each, the server finishes only 3.3."
+      note "Six requests arrive each second, but one server finishes only about three. Each dot is a request, and turns red as it waits." at A hide balancer algorithm scores capacity shares speed latency offer "Add two servers" why "Six requests arrive each second, but at 300 ms each, the server finishes only 3.3."
       add B
       add C
       run until picks.C = 1
@@ -44,10 +44,10 @@ scenarios:
       go server.slowed
       branch "Least connections"
       policy least-connections
-      note "Both balancers get the same requests, and B is slow in both. Which keeps B's queue short?" at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
+      note "Both balancers get the same requests, and B is slow in both. How long will clients wait?" at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
       run until requests = 131
       expect queue.B < 3
-      note "Least connections shifts work to A and C, so **latency**, the time until a reply, stays low." at latency beside "Round robin" show shares latency try "slow A too" "slow A x3" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
+      note "Each bar is one request's **latency**, the time until its reply. Sending B less keeps it low." at latency beside "Round robin" show shares latency try "slow A too" "slow A x3" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.

@@ -39,7 +39,7 @@ scenarios:
       service 1000 s
       run 5200 ms
       expect busy-threads = 6 and checkouts-running = 0 and checkouts-failed > 0 and failed > 0
-      note "Reviews hangs, so each call holds its thread until a 3 s **timeout**. Checkouts find no free thread: a **cascading failure**." at caller show total while "dial.service = 1000 s" why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
+      note "Calls to Reviews hang until a 3 s **timeout**, and fill every thread. So even checkouts fail: a **cascading failure**." at caller show total while "dial.service = 1000 s" why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
       run 7300 ms
       service 200 ms
       run 7 s
@@ -71,12 +71,12 @@ scenarios:
       expect rejected = 67
       run 3 s
       expect state = open and rejected = 88
-      note "Reviews has recovered, but the breaker rejects calls until its next probe. That is its cost: 21 needless rejections so far." at gate beside "With only a timeout" why "A shorter wait would notice the recovery sooner, but would send more probes during an outage."
+      note "Reviews has recovered, but the breaker cannot know until its next probe. The cost: 21 pages needlessly got cached reviews." at gate beside "With only a timeout" why "A shorter wait would notice the recovery sooner, but would send more probes during an outage."
       run until state = closed
       note "The next probe succeeds, so the breaker **closes**, and pages get fresh reviews again." at gate beside "With only a timeout" why "Nobody had to tell the breaker about the outage or the recovery."
       run 1 s
       expect checkouts-failed = 4
-      note "In the same outage, 20 checkouts failed without a breaker. With one, only 4 failed." at failed-checkouts beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
+      note "Without a breaker, 20 checkouts failed. With one, only 4 did, all at the start of the outage." at failed-checkouts beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
       run 500 ms
       note "The breaker has these three states. Drag the errors slider: can you make it open and close repeatedly?" at "state/closed" show states history sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
   - name: Flaky dependency

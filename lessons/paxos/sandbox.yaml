@@ -14,7 +14,7 @@ scenarios:
       latency 10 ms
       send accept 1.P1=Ann A1
       send accept 1.P2=Bob A2
-      note "Two servers race to sell the last seat, to Ann or Bob. Three **acceptors** vote, and any two votes **choose** the buyer." at A2 hide ballot promise offer "Crash A3" why "One acceptor could decide alone, but its crash would stop the sale. With three, a majority survives one crash."
+      note "Two servers race to sell the last seat, to Ann or Bob. Three **acceptors** vote, and two matching votes **choose** the buyer." at A2 hide ballot promise offer "Crash A3" why "One acceptor could decide alone, but its crash would stop the sale. With three, a majority survives one crash."
       crash A3
       run until messages = none
       expect chosen = none and A1.accepted = 1.P1=Ann and A2.accepted = 1.P2=Bob
@@ -28,7 +28,7 @@ scenarios:
       send accept 1.P2=Bob A3
       run until messages = none
       expect chosen = Ann Bob
-      note "So let acceptors vote again in each numbered attempt, or **ballot**. But now both ballots win, and the seat is sold twice!" at A2 over show ballot why "Each ballot has two votes of its own. P2 never found out that Ann had already won."
+      note "So let acceptors vote again in each numbered attempt, or **ballot**. But now both ballots win, and the seat is sold twice!" at A2 over show ballot why "Two votes in the same ballot win. P2 never found out that Ann had already won."
       go 0
       branch "Asking first"
       send accept 1.P1=Ann A1
@@ -41,12 +41,12 @@ scenarios:
       drop prepare P2->A1
       run 8 ms
       expect A2.promised = 1.P2 and A3.promised = 1.P2 and P2.promises = none
-      note "A1 never replies, but A2 reports its vote for Ann. She may already be chosen, so P2 must propose her instead of Bob." at A2 why "P2 cannot see this board. It knows only that if A1 also voted for Ann, she has a majority."
+      note "P2 cannot see this board. It hears of one vote for Ann, who might have won, so it must propose her." at A2 why "P2 cannot see this board. It knows only that if A1 also voted for Ann, she has a majority."
       run until P2.phase = accepting
       drop accept P2->A1
       run until messages = none
       expect chosen = Ann and count(A*.accepted = 1.P2=Ann) = 2
-      note "Now both ballots choose Ann. Any two majorities overlap, here at A2, so asking always finds a buyer who is already chosen." at A2 why "Two groups of two among three acceptors must share a member, whichever reply is missing."
+      note "Now both ballots choose Ann. Any two majorities overlap, here at A2, so asking never misses a buyer who is already chosen." at A2 why "Two groups of two among three acceptors must share a member, whichever reply is missing."
       go 0
       branch "A slow message"
       send accept 1.P1=Ann A1
@@ -84,10 +84,10 @@ scenarios:
       propose P1 Ann
       run 11 ms
       expect A1.promised = 2.P1 and A2.promised = 2.P1 and P1.promises = none
-      note "P1 hears of both, and must follow the **highest ballot**: Bob. If Ann had won ballot 1, P2 would have proposed her too." at A2 why "For all P1 knows, A3 voted for Bob before it crashed, so Bob may already be chosen."
+      note "P1 must copy the vote in the **highest ballot**. Bob might have won, because A3 could have voted for him before crashing." at A2 why "Ann cannot have won ballot 1, or P2 would have heard of her and proposed her too."
       run until messages = none
       expect chosen = Bob and P1.value = Bob and broken = none
-      note "Only Bob is chosen: that is **consensus**. And this is **Paxos**: get a majority's promises, propose the highest ballot's value, and collect votes." at A2 try "sell it twice" "propose P2 Cy" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
+      note "Only Bob wins, which is **consensus**. This is **Paxos**: get a majority's promises, copy their highest-ballot vote (if any), and collect votes." at A2 try "sell it twice" "propose P2 Cy" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
   - name: One proposer
     id: one-proposer
     description: One ballot from start to finish, with its four messages. A value is chosen before any server learns that it is.
@@ -257,7 +257,7 @@ scenarios:
       note "P2's ballot is higher, but the promises report votes for x. So P2 must give up y." at P2 why "A higher ballot can stop lower ones from getting more votes, but it cannot undo the votes that they have."
       run until messages = none
       expect chosen = x and P2.value = x
-      note "Ballot 2 chooses x again. Many ballots can succeed, but they all have the same value." at P2 try "crash A3 and propose z" "crash A3" "propose P2 z" why "Any two majorities share an acceptor, so phase 1 always finds a value that is already chosen."
+      note "Ballot 2 chooses x again. Many ballots can succeed, but they all have the same value." at P2 try "crash A3 and propose z" "crash A3" "propose P2 z" why "Any two majorities share an acceptor, so phase 1 never misses a value that is already chosen."
   - name: Two acceptors crash
     id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.

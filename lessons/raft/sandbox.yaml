@@ -21,7 +21,7 @@ scenarios:
       settle
       run until messages != none
       run 6 ms
-      note "Each follower's ring is an **election timer**, which the leader's **heartbeats** keep refilling. Now click S1 to crash it." at S1 while "leaders = S1" offer "Crash the leader" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
+      note "Each ring is an **election timer**. The leader's regular messages, called **heartbeats**, keep refilling it. Now click S1 to crash it." at S1 while "leaders = S1" offer "Crash the leader" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
       run 76 ms
       crash S1
       run 122 ms
@@ -51,18 +51,18 @@ scenarios:
       request S2 x=3
       run 5 ms
       expect S4.commit = 1 and S2.commit = 1
-      note "Each leader gets a write, drawn hollow for now. A write is **committed** only once a majority stores it." at S2 why "A leader confirms a write to its client only after committing it."
+      note "Both leaders get a write. It stays hollow until a majority stores it, which makes it **committed**, or permanent." at S2 why "A leader confirms a write to its client only after committing it."
       run until count(S*.commit = 2) = 3
       settle
       expect S4.commit = 1
-      note "Three servers store x=3, so it is committed and turns solid. S4 is alone, so it can never commit x=2." at S4 offer "Reconnect" why "Every later leader needs a vote from one of the three servers that store x=3, so that write cannot be lost."
+      note "Three servers store x=3, so it is committed and turns solid. S4 is alone, so it cannot commit x=2." at S4 offer "Reconnect" why "S2 wrote x=3 in its own term, so these three refuse any candidate without it, and every majority includes one of them."
       heal
       run until S4.log = S2.log
       expect S4.role = follower and S4.term = 3
-      note "S4 hears of term 3, which beats its term 2, and steps down. The committed x=3 replaces its uncommitted x=2." at S4 why "No client was told that x=2 succeeded, so no confirmed write is lost."
+      note "S4 sees a newer term and steps down. It can safely drop x=2, because no client was told that it succeeded." at S4 why "A follower's log must match the leader's, so the committed x=3 replaces the uncommitted x=2."
       settle
       expect count(S*.commit = 2) = 4
-      note "No committed write was lost. Raft works while a majority can communicate. What if only two servers are left?" at S2 try "crash two, then write" "crash S3" "crash S5" "request S2 x=4" why "Any two majorities overlap, so every new leader has all the committed writes."
+      note "No committed write was lost. Raft works while a majority can communicate. What if only two servers are left?" at S2 try "crash two, then write" "crash S3" "crash S5" "request S2 x=4" why "Majorities overlap and voters refuse stale logs, so every new leader has all the committed writes."
   - name: Split vote
     id: split-vote
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.

@@ -40,9 +40,9 @@ scenarios:
       note "After 99 comes 0, so lu wraps around to server A. Click any key to find its server." at zero offer "Add a server" why "Each server owns the arc that ends at its position, so every key has exactly one owner."
       add D
       expect moved.keys = hal ivy jo and keys.D = 3
-      note "Server D lands at 82 and takes only the three keys just before it. Drag D to take others." at "point/D/0" why "No other position changes, so every other key still has the same next server clockwise."
+      note "Server D lands at 82, and takes only the keys between B and itself. Drag D: which keys move?" at "point/D/0" why "No other position changes, so every other key still has the same next server clockwise."
       expect moved = 3 and moved.mod = 0.75
-      note "That is **consistent hashing**. The Nth server takes about 1/N of the keys, so the 100th moves 1%, not 99%." at tally show tally comparison hide bins offer "Read every key" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
+      note "That is **consistent hashing**. Adding a 100th server moves about 1% of the keys. Mod N would move 99%." at tally show tally comparison hide bins offer "Read every key" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
       read-all
       expect misses = 3
       note "Only three reads reach the database, instead of nine. The other keys are still cached where they were." at database show bins database offer "Remove B" why "Those nine keys still map to the servers that already have their data."
