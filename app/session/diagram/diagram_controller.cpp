@@ -286,9 +286,13 @@ void DiagramController::click(const std::string& item, std::optional<drawing::Po
         if (hasMenu(*scene, mark)) openMenu(item, at);
         return;
     }
+    const drawing::Point point = scene->toPanel(at.value_or(boundsOf(mark).center()));
+    // On a slide, only a button may change the run with one click.
+    if (at && !control.isButton && takesBackgroundClick && !control.click(point).edit.isEmpty() &&
+        takesBackgroundClick(true))
+        return;
     beginInteraction();
-    respondAt(control.click(scene->toPanel(at.value_or(boundsOf(mark).center()))), mark.id.key(),
-              formAnchor(mark, at, state_->time()));
+    respondAt(control.click(point), mark.id.key(), formAnchor(mark, at, state_->time()));
 }
 
 void DiagramController::openMenu(const std::string& item, std::optional<drawing::Point> at,
