@@ -399,7 +399,7 @@ settings:
     label: Response time
     tooltip: How long the dependency takes to respond. With none, you finish each call yourself.
     changes:
-      - {to: 1000 s, say: "The dependency hangs: it accepts calls, but does not respond.", label: Hang begins}
+      - {to: 1000 s, say: "The dependency hangs, and stops responding.", label: Hang begins}
       - {to: none, say: Each new call now stays in progress until you finish it or it times out.}
       - {say: "The dependency now responds in {value}."}
   - name: capacity
@@ -663,7 +663,7 @@ events:
   - event: breaker.checkout_failed
     label: Checkout fails
     at: [shoppers, threads, caller]
-  - {event: breaker.checkout_started, at: [shoppers, threads, caller]}
+  - {event: breaker.checkout_started, label: "Checkout {checkout}", at: [shoppers, threads, caller]}
   - {event: breaker.checkout_finished, at: [shoppers, threads, caller]}
   - event: breaker.throttled
     label: "Call {call} throttled"

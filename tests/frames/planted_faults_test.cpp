@@ -187,7 +187,11 @@ TEST(PlantedFaults, AStationsLabelsAreAheadOfItsTokens) {
             if (later && mark.layer == drawing::Layer::nodes) mark = *later;
         }
     };
-    for (const char* topic : {"balance", "queue", "scale", "system"})
+    // With this many workers, a server's card counts its open requests instead of drawing slots.
+    const std::string manyWorkers =
+        "topic balance\nworkers 20\narrivals 6\nservice 900 ms\nrun 3 s";
+    EXPECT_THAT(failuresWith(manyWorkers, hurry), Contains(Check::number));
+    for (const char* topic : {"queue", "scale", "system"})
         EXPECT_THAT(failuresWith(firstScenario(topic), hurry), Contains(Check::number)) << topic;
 }
 

@@ -154,10 +154,10 @@ TEST(ReportedWords, AShardThatStoresMovedRowsHasReceivedNoClientRequests) {
 
 TEST(ReportedWords, TheLatencyPlotStartsOverWithANewAlgorithm) {
     const std::string before =
-        "topic balance\nservice 100 ms\nrequest\nrequest\nrequest\nrun 1 s\n";
-    EXPECT_THAT(lastScreenOf(before), HasSubstr("|3 replies|"));
+        "topic balance\nservice 100 ms\nslow S2 x4\nrequest\nrequest\nrequest\nrun 1 s\n";
+    EXPECT_THAT(lastScreenOf(before), HasSubstr("|Worst latency|400 ms|"));
     EXPECT_THAT(lastScreenOf(before + "policy least-connections\nrequest\nrun 1 s"),
-                HasSubstr("|1 reply|"));
+                HasSubstr("|Worst latency|100 ms|"));
 }
 
 TEST(ReportedWords, TheHerdOfTwoChoicesIsShownWithItsCount) {
@@ -346,8 +346,12 @@ TEST(ReportedWords, AHealthCheckDoesNotFailBeforeItArrives) {
     bool hasFailed = false;
     std::set<bool> whenCounted;
     scriptSource("words", script, 30).watch([&](const Frame& frame) {
-        for (const drawing::Mark& mark : frame.figure.marks)
-            hasFailed = hasFailed || (mark.id.kind() == "probe" && mark.find("badge-rim"));
+        for (const drawing::Mark& mark : frame.figure.marks) {
+            const drawing::Part* body = mark.id.kind() == "probe" ? mark.find("body") : nullptr;
+            // In a crowd, a failure is a hollow dot without a badge.
+            if (body && (mark.find("badge-rim") || body->style.fill.ink == drawing::Ink::panel))
+                hasFailed = true;
+        }
         if (wordsOf(frame).find("1/3 checks failed") != std::string::npos)
             whenCounted.insert(hasFailed);
     });

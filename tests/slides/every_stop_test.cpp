@@ -150,7 +150,7 @@ TEST(SlideDiagram, ShowsWhatItsTextRefersTo) {
     using ::testing::Contains;
     EXPECT_THAT(labelsBeside("raft/full-lecture", "Client sessions"),
                 Contains(::testing::HasSubstr("x stays 2")));
-    EXPECT_THAT(labelsBeside("ring/full-lecture", "Wrapping around"), Contains("0"));
+    EXPECT_THAT(labelsBeside("ring/full-lecture", "Wrapping around"), Contains("99 | 0"));
     EXPECT_THAT(labelsBeside("balance/full-lecture", "Sticky sessions"), Contains("ann"));
     EXPECT_THAT(labelsBeside("breaker/per-host", "Host B is still down"), Contains("down"));
 }
