@@ -84,7 +84,7 @@ scenarios:
       propose P1 Ann
       run 11 ms
       expect A1.promised = 2.P1 and A2.promised = 2.P1 and P1.promises = none
-      note "P1 must copy the vote in the **highest ballot**. Bob might have won, because A3 could have voted for him before crashing." at A2 why "Ann cannot have won ballot 1, or P2 would have heard of her and proposed her too."
+      note "P1 must copy the vote in the **highest ballot**. For all it knows, Bob has won, with a second vote from A3." at A2 why "Ann cannot have won ballot 1, or P2 would have heard of her and proposed her too."
       run until messages = none
       expect chosen = Bob and P1.value = Bob and broken = none
       note "Only Bob wins, which is **consensus**. This is **Paxos**: get a majority's promises, copy their highest-ballot vote (if any), and collect votes." at A2 try "sell it twice" "propose P2 Cy" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
