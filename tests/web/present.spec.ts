@@ -474,8 +474,8 @@ test.describe('on a touch screen', () => {
         };
         const swipeBelowServer = async () => {
             const top = server(page, 'S1').first();
-            const from = await pointOf(top, 3, 1.2);
-            await swipe(from, (await pointOf(top, -2, 1.2)).x - from.x);
+            const from = await pointOf(top, 2.6, 1.15);
+            await swipe(from, (await pointOf(top, -1.7, 1.15)).x - from.x);
         };
         const tapTool = async (name: string) => {
             // A tap would go forward, but any other touch only shows the toolbar.
