@@ -354,7 +354,7 @@ test.describe('tools', () => {
     test.use({ ...reducedMotion, permissions: ['clipboard-read', 'clipboard-write'] });
 
     test('the audience predicts the next event', async ({ page }) => {
-        await open(page, BEFORE_ELECTION);
+        await open(page, `${LECTURE}?slide=2`);
         const written = await textOf(page);
         const presenter = await openPresenter(page);
         const card = page.getByRole('region', { name: 'Prediction' });
