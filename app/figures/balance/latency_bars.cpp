@@ -16,6 +16,10 @@ constexpr std::size_t maxLatencyBars = 30;
 // Without those that are still on their way to the clients.
 std::vector<core::Reply> deliveredReplies(const Scene& scene) {
     std::vector<core::Reply> replies = core::recentReplies(scene.after);
+    // Replies from before a change of algorithm say nothing about this one.
+    std::erase_if(replies, [&](const core::Reply& reply) {
+        return reply.request < scene.after.recent.firstRequest;
+    });
     for (const auto& [step, plan] : scene.moving) {
         for (const Hop& hop : plan.hops)
             if (hop.kind == Hop::Kind::answer && step->age < hop.phase.end())
