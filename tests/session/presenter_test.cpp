@@ -90,6 +90,17 @@ TEST_F(Callout, AnActionInAResumedRunGetsAnAnswer) {
     EXPECT_EQ(playback.mode(), session::Playback::Mode::advancing);
 }
 
+TEST_F(Callout, WithReducedMotionNextStillStopsForAPrediction) {
+    openScenario();
+    playback.reducesMotion = [] { return true; };
+    const Step asked = simulation.run.timeline().step() + 1;
+    ASSERT_GT(playback.nextCue().value_or(session::Cue()).step, asked);
+    simulation.run.setAsker([&] { return simulation.run.timeline().step() == asked; });
+    playback.next();
+    EXPECT_EQ(simulation.run.timeline().step(), asked);
+    simulation.run.setAsker({});
+}
+
 TEST_F(Callout, WhyAddsTheReasonUntilTheNextCue) {
     openScenario();
     EXPECT_THAT(links(), ElementsAre("why"));

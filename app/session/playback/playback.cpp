@@ -164,8 +164,9 @@ void Playback::continueAfter(const std::function<void()>& work) {
 
 void Playback::moveSilently(int branch, Step step, Time time) {
     const bool wasOwn = std::exchange(isOwnMove_, true);
-    if (branch != timeline().branch() || step != timeline().step() || time < run_.shownTime())
-        run_.goTo(branch, step);
+    const bool mayAsk = run_.hasAsker() && step > timeline().step();  // so no step is skipped
+    const bool isElsewhere = step != timeline().step() || time < run_.shownTime();
+    if (branch != timeline().branch() || (isElsewhere && !mayAsk)) run_.goTo(branch, step);
     // The table cannot know of a violation in steps that are not recorded yet.
     const std::uint32_t violated = timeline().brokenSoFar();
     run_.advanceWhile(
