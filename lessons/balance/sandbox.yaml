@@ -23,7 +23,7 @@ scenarios:
       run until picks.B = 10
       note "**Round robin** takes turns: A, B, C, then A again. B got this request, so C is next." at score/B show algorithm scores why "It remembers only its last pick, which makes it simple and fast."
       run until picks.B = picks.C and count(queue.* = 0) = 3
-      note "Each server gets a third of the requests and keeps up. What if one slows down? Drag B's speed slider left." at B show rates capacity speed hide scores offer "Slow B down" why "Each server gets two requests a second, which is less than it can finish."
+      note "Each server keeps up with its third. What if one slows down? Drag B's speed slider left." at B show rates capacity speed hide scores offer "Slow B down" why "Each server gets two requests a second, which is less than it can finish."
       slow B x3
       run until queue.B >= 8 and active.C = 0
       expect queue.A = 0 and queue.C = 0
@@ -47,7 +47,7 @@ scenarios:
       note "Both balancers get the same requests, and B is slow in both. How long will clients wait?" at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
       run until requests = 131
       expect queue.B < 3
-      note "Each bar is one request's **latency**, the time until its reply. Sending B less keeps it low." at latency beside "Round robin" show shares latency try "slow A too" "slow A x3" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
+      note "Sending B less cuts **latency**, each request's wait." at latency beside "Round robin" show shares latency try "slow A too" "slow A x3" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.

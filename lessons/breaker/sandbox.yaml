@@ -78,7 +78,7 @@ scenarios:
       expect checkouts-failed = 4
       note "Without a breaker, 20 checkouts failed. With one, only 4 did, all at the start of the outage." at failed-checkouts beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
       run 500 ms
-      note "The breaker has these three states. Drag the errors slider: can you make it open and close repeatedly?" at "state/closed" show states history sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
+      note "The breaker has three states. Can the errors slider make it open repeatedly?" at "state/closed" show states history sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
