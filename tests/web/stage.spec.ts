@@ -233,7 +233,8 @@ test.describe('in motion', () => {
     test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
     test('a lesson’s text waits for its animation, which then rests', async ({ page }) => {
-        await page.goto('#/lesson/raft/election');
+        // Page 2 ends with a goal, which Continue cannot pass.
+        await page.goto('#/lesson/raft/election?page=3');
         const watching = page.locator('[data-watching]');
         await expect(async () => {
             if (await page.locator('form.task').count()) await new Student(page, 'mouse').answer();

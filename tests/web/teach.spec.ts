@@ -247,7 +247,7 @@ test('a downloaded lecture opens with the example added, and has a handout', asy
         expect(file.endsWith('-handout.pptx')).toBe(isHandout);
         const xml = [...unzip(file).values()].join('');
         expect(xml.includes('What is a majority of five?')).toBe(true);
-        for (const secret of ['S3 wins with a', 'Let students discuss'])
+        for (const secret of ['S4 wins with a', 'Let students discuss'])
             expect(xml.includes(secret), secret).toBe(!isHandout);
     }
 });
