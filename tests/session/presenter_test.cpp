@@ -93,6 +93,7 @@ TEST_F(Callout, AnActionInAResumedRunGetsAnAnswer) {
 TEST_F(Callout, WithReducedMotionNextStillStopsForAPrediction) {
     openScenario();
     playback.reducesMotion = [] { return true; };
+    playback.next();
     const Step asked = simulation.run.timeline().step() + 1;
     ASSERT_GT(playback.nextCue().value_or(session::Cue()).step, asked);
     simulation.run.setAsker([&] { return simulation.run.timeline().step() == asked; });
