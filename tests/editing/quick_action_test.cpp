@@ -4,6 +4,7 @@
 
 #include "editing/driver.h"
 #include "lesson/lesson.h"
+#include "lesson/link_ids.h"
 #include "script/recording.h"
 #include "session/diagram/action_form.h"
 #include "session/run/run_editor.h"
@@ -65,7 +66,10 @@ TEST(QuickActions, EveryOtherTopicHasANodeThatAClickStopsAndStarts) {
         const std::string id = topic->info().id;
         SCOPED_TRACE(id);
         Driver user("topic " + id);
-        ASSERT_EQ(user.sandbox.openScenario(0), "");
+        // In the breaker's first scenario, a click makes the service hang instead.
+        const char* scenario = id == "breaker" ? "trip-and-recover" : nullptr;
+        ASSERT_EQ(
+            user.sandbox.openScenario(scenario ? lesson::findScenario(id, scenario).index : 0), "");
         std::string item;
         for (const drawing::Mark& mark : user.figure().marks)
             if (item.empty() && mark.id.kind() == "server") item = mark.id.key();
@@ -77,10 +81,10 @@ TEST(QuickActions, EveryOtherTopicHasANodeThatAClickStopsAndStarts) {
         const std::string digest = user.fact("digest");
         user.click(item);
         EXPECT_FALSE(user.diagram.form());
-        EXPECT_THAT((std::vector{hint, user.hintOf(item)}),
-                    ::testing::UnorderedElementsAre(
-                        ::testing::MatchesRegex("Click to (crash|stop|make it hang) .*"),
-                        ::testing::MatchesRegex("Click to (start|restart|repair) .*")));
+        EXPECT_THAT(
+            (std::vector{hint, user.hintOf(item)}),
+            ::testing::UnorderedElementsAre(::testing::MatchesRegex("Click to (crash|stop) .*"),
+                                            ::testing::MatchesRegex("Click to (re)?start .*")));
         user.click(item);
         EXPECT_EQ(user.hintOf(item), hint);
         EXPECT_EQ(Driver(script::writeRecording(user.timeline())).fact("digest"),
