@@ -85,8 +85,8 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
          claimingStates(rulesPanel(scene), scene), claimingStates(callsPanel(scene), scene)}};
     if (drawsShop(scene)) diagram.panels[1].placements.front().dock = Dock::top;
     const auto drawNothing = [](Figure&, const Rect&) {};
-    if (hides(scene, statesNotation)) diagram.panels[1].draw = drawNothing;
-    if (hides(scene, historyNotation)) diagram.panels[2].draw = drawNothing;
+    if (scene.view.hides(statesNotation)) diagram.panels[1].draw = drawNothing;
+    if (scene.view.hides(historyNotation)) diagram.panels[2].draw = drawNothing;
     if (view.needs.miniature) {
         diagram.panels.erase(diagram.panels.begin() + 1);
         return diagram;

@@ -91,13 +91,15 @@ bool isStalled(const Scene& scene, ServerId host) {
     });
 }
 
+bool isHanging(const core::World& world) {
+    return world.around.service && world.around.service->low > std::chrono::minutes(1);
+}
+
 std::pair<const char*, NodeLook> healthOf(const Scene& scene, ServerId host) {
     const core::World& world = scene.world;
     const core::Surroundings& settings = world.around;
     if (!core::isUp(world, host)) return {"down", {.ink = Ink::down, .isDown = true}};
-    // A host that takes minutes to respond hangs between calls too.
-    const bool hangs = settings.service && settings.service->low > std::chrono::minutes(1);
-    if (hangs) return {"hanging", {Ink::no}};
+    if (isHanging(world)) return {"hanging", {Ink::no}};
     if (isStalled(scene, host)) return {"stalled", {Ink::candidate}};
     if (settings.capacity && callsThatReached(scene, host) >= *settings.capacity)
         return {"at limit", {Ink::candidate}};

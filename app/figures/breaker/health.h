@@ -12,6 +12,8 @@ namespace lockstep::figures::breaker {
 // The calls that have ended, but keep their slots until their results reach the breaker.
 std::size_t callsBeingReleased(const Scene& scene, ServerId host);
 
+// A dependency that takes minutes to respond counts as hanging, even between calls.
+bool isHanging(const core::World& world);
 // Whether the host holds a call that is already slow, or is certain to be, and has not responded
 // to a later one.
 bool isStalled(const Scene& scene, ServerId host);

@@ -365,8 +365,8 @@ void addHistory(Figure& figure, const Scene& scene, Rect area) {
     const Phrase counts = countsOf(scene);
     const double spare = area.width - textWidth(counts.text, size::small, Weight::medium);
     Mark& head = addMark(figure, {"calls", "header"}, Role::note, area.corner(), counts);
-    addMuted(head, "counts", spare >= 0 && !hides(scene, totalNotation) ? counts : "Calls", {0, 7},
-             Anchor::start);
+    addMuted(head, "counts", spare >= 0 && !scene.view.hides(totalNotation) ? counts : "Calls",
+             {0, 7}, Anchor::start);
     if (scene.world.around.arrivals) return addTimeline(figure, scene, below);
     std::vector<Column> columns = columnsOf(scene);
     keepNewest(columns, area.width, columnSize.width);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "figures/breaker/editing.h"
+#include "figures/breaker/health.h"
 #include "figures/header_edits.h"
 #include "figures/kit/slider.h"
 #include "figures/kit/widgets.h"
@@ -15,10 +16,6 @@ using core::BreakerVerb;
 
 constexpr const char* hangingService = "1000 s";
 constexpr const char* healthyService = "200 ms";
-
-bool isHanging(const core::World& world) {
-    return world.around.service && world.around.service->low > std::chrono::minutes(1);
-}
 
 Form::Button actionButton(const char* label, BreakerVerb verb, const std::string& argument) {
     return editButton(actionEdit({topicAction(verb), argument}, label));

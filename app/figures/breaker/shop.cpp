@@ -23,7 +23,7 @@ std::pair<const char*, NodeLook> shopHealthOf(const Scene& scene) {
     const core::Surroundings& settings = scene.world.around;
     if (!core::isUp(scene.world, {}) || !settings.service || settings.capacity)
         return healthOf(scene, {});
-    if (settings.service->low > std::chrono::minutes(1)) return healthOf(scene, {});
+    if (isHanging(scene.world)) return healthOf(scene, {});
     if (settings.errors == 1'000'000) return {"failing", {Ink::no}};
     const Duration limit =
         std::min(scene.world.rules.slowCall, settings.timeout.value_or(Duration::max()));
@@ -51,7 +51,7 @@ public:
           shown_(scene.breakers.front()),
           state_(shown_.reading.state),
           isOff_(state_ == State::disabled && !scene.throttles()),
-          hasGate_(!isOff_ || (scene.view.needs.spareRoom && !hides(scene, statesNotation))),
+          hasGate_(!isOff_ || (scene.view.needs.spareRoom && !scene.view.hides(statesNotation))),
           textSize_(at_.sized(size::small, size::heading)),
           nameSize_(at_.sized(size::label, 19)),
           busy_(busyThreadsOf(scene)),
@@ -60,14 +60,14 @@ public:
     void draw() {
         addWires();
         addShoppers();
-        if (!hides(scene_, totalNotation)) addTotal();
+        if (!scene_.view.hides(totalNotation)) addTotal();
         addShop();
         addThreads();
         if (hasGate_) addBreaker();
         addReturnPath();
         addDependency();
-        if (!hides(scene_, timeoutNotation)) addTimeout();
-        if (!hides(scene_, slidersNotation)) addSliders();
+        if (!scene_.view.hides(timeoutNotation)) addTimeout();
+        if (!scene_.view.hides(slidersNotation)) addSliders();
         addShopTokens(figure_, scene_, at_);
     }
 
@@ -167,7 +167,7 @@ private:
             const Circle slot{place.center(static_cast<double>(i)), radius};
             if (std::any_of(checkouts.begin(), checkouts.end(),
                             [&](const core::Checkout& one) { return one.thread == i; })) {
-                // It stands in for the checkout's chip, until that arrives and covers it.
+                // A placeholder, which the checkout's token covers when it arrives.
                 mark.add(key, Box{around(slot.center, {2 * radius, 1.7 * radius}), radius / 3},
                          filled(checkoutInk()));
             } else if (calls > 0) {
@@ -293,7 +293,7 @@ private:
         const double gap = at_.gate.x - at_.pool.right();
         const double drop = at_.sized(16, 24);
         const bool fallsBack =
-            world_.around.fallback && scene_.cachedAt() && !hides(scene_, fallbackNotation);
+            world_.around.fallback && scene_.cachedAt() && !scene_.view.hides(fallbackNotation);
         const char* result = fallsBack ? "fallback" : "rejected";
         const Ink ink = fallsBack ? Ink::follower : Ink::no;
         Mark& mark = addMark(figure_, "fallback", Role::note, Layer::table,
@@ -383,8 +383,6 @@ ShopLayout::ShopLayout(const Scene& scene, const Rect& whole)
     shop = {left, wireY - height / 2, gate.right() + sized(4, 8) - left, height};
     threads = threadSlots(slotCount(scene.world), pool, 33);
 }
-
-bool hides(const Scene& scene, std::string_view notation) { return scene.view.hides(notation); }
 
 bool drawsShop(const Scene& scene) {
     return scene.world.around.checkouts && !scene.many() && core::hostCount(scene.world) == 1 &&

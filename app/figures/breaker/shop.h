@@ -17,7 +17,6 @@ inline constexpr const char* totalNotation = "total";
 inline constexpr const char* timeoutNotation = "timeout";
 inline constexpr const char* fallbackNotation = "fallback";
 
-bool hides(const Scene& scene, std::string_view notation);
 // Frames, comparisons and runs with several hosts or callers have the general circuit instead.
 bool drawsShop(const Scene& scene);
 Panel shopPanel(const Scene& scene);

@@ -91,8 +91,8 @@ private:
         }
     }
 
-    // A server keeps its ink whoever else comes or goes. The fourth is the usual newcomer, so it
-    // trades with the fifth: navy's pale tint looks like an arc without an owner.
+    // A server's color does not change when others join or leave. Colors 4 and 5 are swapped,
+    // because the fourth server is usually the new one, and pale navy looks like an unowned arc.
     void chooseInks() {
         for (unsigned i = 0; const Symbol server : serversEver(scene_.world)) {
             result_.inks[server] = Ink::series(i == 3 ? 4 : i == 4 ? 3 : i);
