@@ -7,6 +7,7 @@
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
+#include "drawing/waypoints.h"
 
 namespace lockstep::drawing {
 namespace {
@@ -88,13 +89,17 @@ Rect boundsOf(const Mark& mark) {
 Rect sweptBounds(const Mark& mark) {
     if (!mark.flight) return boundsOf(mark);
     const Rect here = moved(boundsOf(mark), mark.place * -1);
-    return united(moved(here, mark.flight->from), moved(here, mark.flight->to));
+    Rect swept = moved(here, mark.flight->from);
+    for (const Waypoint& waypoint : waypointsOf(mark))
+        swept = united(swept, moved(here, waypoint.place));
+    return swept;
 }
 
 double distanceTo(const Mark& mark, Point point) {
     double nearest = std::numeric_limits<double>::infinity();
     for (const Part& part : mark.parts)
-        if (part.trail <= 0) nearest = std::min(nearest, distanceToPart(part, point - mark.place));
+        if (part.trail <= 0 && !isWaypoint(part))
+            nearest = std::min(nearest, distanceToPart(part, point - mark.place));
     return nearest;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "drawing/shapes.h"
+#include "drawing/waypoints.h"
 
 namespace lockstep::drawing {
 
@@ -13,7 +14,9 @@ bool moves(const Mark& mark) {
 }
 
 Point placeAt(const Mark& mark, Time time) {
-    return mark.flight ? placeAt(*mark.flight, time) : mark.place;
+    if (!mark.flight) return mark.place;
+    if (std::ranges::any_of(mark.parts, isWaypoint)) return placeOn(waypointsOf(mark), time);
+    return placeAt(*mark.flight, time);
 }
 
 Point placeAt(const Flight& flight, Time time) {
@@ -42,6 +45,7 @@ Mark at(const Mark& mark, Time time) {
     Mark still = mark;
     still.place = placeAt(mark, time);
     still.flight.reset();
+    std::erase_if(still.parts, isWaypoint);
     for (Part& part : still.parts) {
         if (part.countdown) {
             const double left = shareLeft(*part.countdown, time);

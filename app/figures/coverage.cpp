@@ -6,6 +6,7 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
+#include "drawing/waypoints.h"
 
 namespace lockstep::figures {
 namespace {
@@ -38,8 +39,10 @@ Coverage::Coverage(const drawing::Figure& figure, drawing::Time time, bool inclu
                 fill({axis.x, axis.y - chartHeight, axis.width, chartHeight}, routeCellCost);
             }
         }
-        if (includesRoutes && mark.flight)
-            addLine(mark.flight->from, mark.flight->to, routeWidth, routeCellCost);
+        if (!includesRoutes) continue;
+        const drawing::Waypoints route = waypointsOf(mark);
+        for (std::size_t i = 1; i < route.size(); ++i)
+            addLine(route[i - 1].place, route[i].place, routeWidth, routeCellCost);
     }
     if (includesRoutes) addWaysBetweenNodes(figure);
     const std::size_t stride = columns_ + 1;

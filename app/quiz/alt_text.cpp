@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
+#include "drawing/waypoints.h"
 
 namespace lockstep::quiz {
 namespace {
@@ -121,7 +122,7 @@ private:
         // A callout's labels are the lines of one sentence.
         if (mark.layer == drawing::Layer::front) return text::join(details, " ");
         for (const Part& part : mark.parts) {
-            if (!part.countdown) continue;
+            if (!part.countdown || isWaypoint(part)) continue;
             details.push_back(text::message(
                 "timer with {share} left",
                 {{"share", text::percent(shareLeft(*part.countdown, figure_.time), 0)}}));

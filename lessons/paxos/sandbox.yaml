@@ -35,11 +35,11 @@ scenarios:
       send accept 1.P1=Ann A2
       run until messages = none
       propose P2 Bob
-      run 3 ms
+      run 6 ms
       expect chosen = Ann and P2.phase = preparing
       note "First fix: ask before proposing. P2 sends **Prepare** to find out how the acceptors have voted. Two replies are enough." at P2 over offer "Drop the message to A1" why "A proposer cannot wait for all three replies, because one acceptor may have crashed."
       drop prepare P2->A1
-      run 8 ms
+      run 5 ms
       expect A2.promised = 1.P2 and A3.promised = 1.P2 and P2.promises = none
       note "P2 cannot see this board. It hears of one vote for Ann, who might have won, so it must propose her." at A2 why "P2 cannot see this board. It knows only that if A1 also voted for Ann, she has a majority."
       run until P2.phase = accepting
@@ -55,7 +55,7 @@ scenarios:
       run 20 ms
       propose P2 Bob
       drop prepare P2->A1
-      run 17 ms
+      run 14 ms
       expect chosen = none and A2.accepted = none and A2.promised = 1.P2
       note "But what if P1's request to A2 is slow? P2 asks first, hears of no votes, and is free to propose Bob." at A2 over why "A2 and A3 reply truthfully, but their replies describe only the past."
       run until P2.phase = accepting
@@ -72,7 +72,7 @@ scenarios:
       run 20 ms
       propose P2 Bob
       drop prepare P2->A1
-      run 17 ms
+      run 14 ms
       expect A2.accepted = none and A2.promised = 1.P2 and A3.promised = 1.P2
       note "Second fix: each reply is also a **promise** never to vote in a lower ballot. So A2 must reject the slow request." at A2 over show promise why "A promise keeps the reply true. With two of its cells closed, ballot 1 can never get two votes."
       run until P2.phase = accepting
@@ -253,6 +253,7 @@ scenarios:
       note "P1 goes first. A majority votes for x in ballot 1, so x is **chosen**." at A2 offer "Propose y" why "No promise reported an earlier vote, so P1 was free to propose its own value."
       propose P2 y
       run until P2.phase = accepting
+      run 3 ms
       expect P2.value = x
       note "P2's ballot is higher, but the promises report votes for x. So P2 must give up y." at P2 why "A higher ballot can stop lower ones from getting more votes, but it cannot undo the votes that they have."
       run until messages = none

@@ -14,6 +14,7 @@
  * @property {Point} to
  * @property {number} sent
  * @property {number} due
+ * @property {{place: Point, time: number}[]} turns The waypoints between its ends.
  */
 /**
  * @typedef {object} ShownMark
@@ -81,8 +82,25 @@ function arrange(parent, elements) {
 }
 
 /** @type {(flight: Flight, time: number) => Point} */
-function placeAt({ from, to, sent, due }, time) {
+function placeAt({ from, to, sent, due, turns }, time) {
+    for (const turn of turns) {
+        if (time < turn.time) {
+            [to, due] = [turn.place, turn.time];
+            break;
+        }
+        [from, sent] = [turn.place, turn.time];
+    }
     return between(from, to, due > sent ? clamp((time - sent) / (due - sent)) : 1);
+}
+
+/**
+ * A jump takes no time, so each leg gets an equal share of it.
+ * @type {(from: Point, flight: Flight, share: number) => Point}
+ */
+function placeInJump(from, { to, turns }, share) {
+    const legs = share * (turns.length + 1);
+    const leg = Math.min(Math.floor(legs), turns.length);
+    return between(turns[leg - 1]?.place ?? from, turns[leg]?.place ?? to, legs - leg);
 }
 
 /** @type {(mark: ShownMark, time: number, slid: number) => void} */
@@ -104,7 +122,9 @@ function draw(mark, time, slid) {
         }
         setIfChanged(part, 'visibility', share > 0 ? 'visible' : 'hidden');
     }
-    mark.place = mark.slidesFrom ? between(mark.slidesFrom, place, slid) : place;
+    if (!mark.slidesFrom) mark.place = place;
+    else if (jumps(mark)) mark.place = placeInJump(mark.slidesFrom, mark.flight, slid);
+    else mark.place = between(mark.slidesFrom, place, slid);
     mark.time = time;
     // The browser paints each transformed element as a separate chunk, even if it has not moved.
     if (mark.place[0] === 0 && mark.place[1] === 0) mark.element.removeAttribute('transform');
@@ -170,9 +190,13 @@ function instantiate(template, time, was, slides) {
         return isReused ? copy : /** @type {SVGElement} */ (part.cloneNode(true));
     });
     const numbers = numbersIn(element.getAttribute('data-f') ?? element.getAttribute('data-p'));
-    const [x = 0, y = 0, toX = x, toY = y, sent = 0, due = 0] = numbers;
+    const [x = 0, y = 0, toX = x, toY = y, sent = 0, due = 0, ...rest] = numbers;
     /** @type {Flight} */
-    const flight = { from: [x, y], to: [toX, toY], sent, due };
+    const flight = { from: [x, y], to: [toX, toY], sent, due, turns: [] };
+    while (rest.length > 0) {
+        const [turnX = 0, turnY = 0, turnTime = 0] = rest.splice(0, 3);
+        flight.turns.push({ place: [turnX, turnY], time: turnTime });
+    }
     return {
         template,
         element,

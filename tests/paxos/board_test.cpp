@@ -6,6 +6,8 @@
 #include <set>
 #include <tuple>
 
+#include "drawing/bounds.h"
+#include "drawing/motion.h"
 #include "drawing/spoilers.h"
 #include "exercises/checking.h"
 #include "figures/controls.h"
@@ -182,6 +184,56 @@ TEST(PaxosBoard, ShowsMessagesTheirLossAndWhatAnAcceptorStores) {
     EXPECT_NE(findMark(figure, "lost/1"), nullptr);
     EXPECT_THAT(boardText(figure, "packet/3"), ::testing::HasSubstr("Prepare from P2 to A3"));
     EXPECT_EQ(boardText(figure, "board/stored"), "A2 stores: promised 2, last vote none.");
+}
+
+double gapTo(const drawing::Figure& figure, const drawing::Mark& packet, const char* id) {
+    const drawing::Rect body = boundsOf(packet);
+    const drawing::Point corner{body.width / 2, body.height / 2};
+    const drawing::Rect other = boundsOf(*findMark(figure, id));
+    return distanceToRect(body.center(), {other.x - corner.x, other.y - corner.y,
+                                          other.width + body.width, other.height + body.height});
+}
+
+TEST(PaxosBoard, MessagesTravelBetweenTheirProposerAndTheirRowWithoutAJump) {
+    constexpr drawing::Time tick = 10;
+    // The second ballot's lane is on the far side of the other proposer.
+    testing::Lab lab("topic paxos\nacceptors 1\nlearners 0\nlatency 10 ms\n");
+    for (const char* cell : {"vote/A1/1.P1", "vote/A1/2.P1"}) {
+        lab.plays("propose P1 x");
+        for (const auto& [from, to] : {std::pair("server/P1", "server/A1"),
+                                       {"", "server/P1"},
+                                       {"server/P1", cell},
+                                       {cell, "server/P1"}}) {
+            const drawing::Figure figure = boardPicture(lab);
+            const auto packet =
+                std::ranges::find(figure.marks, drawing::Role::packet, &drawing::Mark::role);
+            ASSERT_NE(packet, figure.marks.end());
+            SCOPED_TRACE(packet->description.text);
+            const drawing::Time due = figure.time + 10'000;
+            if (*from) {
+                EXPECT_LT(gapTo(figure, at(*packet, figure.time), from), 20);
+            }
+            EXPECT_LT(gapTo(figure, at(*packet, due), to), 20);
+            for (drawing::Time time = figure.time; time < due; time += tick) {
+                const drawing::Point move = placeAt(*packet, time + tick) - placeAt(*packet, time);
+                ASSERT_LT(length(move), 4) << time;
+            }
+            lab.plays("step");
+        }
+    }
+}
+
+TEST(PaxosBoard, ABroadcastWaitsAtItsProposerAndKeepsItsCourseAcrossSteps) {
+    testing::Lab lab("topic paxos\nlearners 0\nlatency 10 ms\npropose P1 x\n");
+    const drawing::Figure sent = boardPicture(lab);
+    const drawing::Mark& last = *findMark(sent, "packet/3");
+    EXPECT_EQ(std::get<drawing::Text>(last.find("value")->shape).words.substr(0, 5), "To A3");
+    EXPECT_LT(boundsOf(last).bottom(), boundsOf(*findMark(sent, "vote/A1/1.P1")).y);
+    lab.plays("run 3 ms\npropose P2 y");
+    const drawing::Figure later = boardPicture(lab);
+    for (const char* id : {"packet/1", "packet/2", "packet/3"})
+        EXPECT_LT(distance(placeAt(*findMark(sent, id), later.time), findMark(later, id)->place),
+                  2);
 }
 
 TEST(PaxosBoard, TextBesideItHasPlainBallotsUnlessItShowsRounds) {

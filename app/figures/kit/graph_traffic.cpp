@@ -101,6 +101,10 @@ Flight routeOf(const NodeGraph& graph, const GraphMessage& message) {
     return {start, end, message.sent, message.due};
 }
 
+Ink inkOf(const GraphMessage& message) {
+    return message.ink ? message.ink : inkOfPacket(message.look);
+}
+
 void customizeShape(Mark& mark, const GraphMessage& message) {
     if (!message.hasTrail)
         std::erase_if(mark.parts, [](const Part& one) { return one.key == "trail"; });
@@ -288,12 +292,8 @@ private:
     void addMessage(const GraphMessage& message, const Flight& route) {
         const Point along = unit(route.to - route.from);
         const Point origin = graph_.link(message.from, message.to).from;
-        const Ink ink = message.ink ? message.ink : inkOfPacket(message.look);
         Mark mark = markAt(message.id, Role::decoration, Layer::packets, route.to);
-        PacketSize size;
-        size.trail = std::min(trailLength, distance(origin, route.from));
-        addPacketShape(mark, message.look, ink, along, size);
-        customizeShape(mark, message);
+        addMessageShape(mark, message, along, std::min(trailLength, distance(origin, route.from)));
         if (message.state == MessageState::inFlight) {
             mark.role = Role::packet;
             mark.place = route.from;
@@ -301,7 +301,7 @@ private:
             mark.lit = message.isNew;
             mark.description = message.description;
             mark.tip = message.tip;
-            tintRoute(message, ink);
+            tintRoute(message, inkOf(message));
             keepTrailFree(mark, along);
             addLabel(message, mark, message.label, along);
         } else {
@@ -369,20 +369,8 @@ private:
     void addLabel(const GraphMessage& message, const Mark& mark, const Phrase& text, Point along) {
         const bool hasText = !text.empty() && labelCarriers_[labelKey(message)] == &message;
         Label& label =
-            traffic_.labels.emplace_back(hasText ? labelFor(mark.id, text.text) : Label());
+            traffic_.labels.emplace_back(hasText ? labelOfMessage(message, text, along) : Label());
         label.wish.anchors = placesBetween(mark, figure_.time, traffic_.until, labelSamples());
-        if (!hasText) return;
-        label.mark.reveals = message.reveals;
-        label.mark.get("words").spoilers = text.spoilers;
-        if (message.ink && message.state != MessageState::lost)
-            label.mark.get("words").style.fill = message.ink;
-        label.flies = mark.flight.has_value();
-        label.rank = label.flies ? message.rank : 0;
-        label.wish.close = label.flies ? closeSpots : 0;
-        label.wish.ownRadius = messageRadius - 1;
-        label.wish.leastGap = label.rank <= 1 ? messageRadius / 2 : messageRadius;
-        const double reach = message.chip.ink && label.flies ? message.chip.size().width / 2 : 0;
-        label.wish.spots = labelSpots(label.wish.size, std::max(messageRadius, reach), along);
     }
 
     Figure& figure_;
@@ -394,6 +382,27 @@ private:
 };
 
 }  // namespace
+
+void addMessageShape(Mark& mark, const GraphMessage& message, Point along, double trail) {
+    addPacketShape(mark, message.look, inkOf(message), along, {.trail = trail});
+    customizeShape(mark, message);
+}
+
+Label labelOfMessage(const GraphMessage& message, const Phrase& text, Point along) {
+    Label label = labelFor(message.id, text.text);
+    label.mark.reveals = message.reveals;
+    label.mark.get("words").spoilers = text.spoilers;
+    if (message.ink && message.state != MessageState::lost)
+        label.mark.get("words").style.fill = message.ink;
+    label.flies = message.state == MessageState::inFlight;
+    label.rank = label.flies ? message.rank : 0;
+    label.wish.close = label.flies ? closeSpots : 0;
+    label.wish.ownRadius = messageRadius - 1;
+    label.wish.leastGap = label.rank <= 1 ? messageRadius / 2 : messageRadius;
+    const double reach = message.chip.ink && label.flies ? message.chip.size().width / 2 : 0;
+    label.wish.spots = labelSpots(label.wish.size, std::max(messageRadius, reach), along);
+    return label;
+}
 
 void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omitted,
                         KeepClear& clear) {

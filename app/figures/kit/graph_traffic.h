@@ -10,6 +10,10 @@ void addGraphTraffic(Figure& figure, const NodeGraph& graph, GraphTraffic traffi
 // The same for a frame.
 void addGraphArrows(Figure& figure, const NodeGraph& graph, GraphTraffic traffic, KeepClear clear);
 
+// For a layout that moves its messages itself. The label still needs its anchors.
+void addMessageShape(Mark& mark, const GraphMessage& message, Point along, double trail);
+Label labelOfMessage(const GraphMessage& message, const Phrase& text, Point along);
+
 std::string describeLink(const NodeGraph& graph, std::size_t a, std::size_t b);
 // From the sender to the receiver, or to whatever blocks the message.
 Flight openPartOfLink(const NodeGraph& graph, const GraphMessage& message);

@@ -5,6 +5,7 @@ add_library(lockstep_figures_paxos STATIC
     board.cpp
     board_layout.cpp
     board_traffic.cpp
+    board_trips.cpp
     cluster.cpp
     draft.cpp
     draft_diagram.cpp

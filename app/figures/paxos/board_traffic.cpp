@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The board's links and messages. A link runs down the lane beside its ballot's column. From there,
-// Prepare sweeps left along a row, Promise returns with the last vote, and Accept enters its cell.
+// The board's links and messages. A request runs from its proposer down the lane beside its column.
+// Then Prepare sweeps left along a row, and Accept enters its cell. Replies return the same way.
 #include <iterator>
 #include <map>
 #include <set>
@@ -11,20 +11,15 @@
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/partition_line.h"
 #include "figures/paxos/board.h"
+#include "figures/paxos/board_trips.h"
 
 namespace lockstep::figures::paxos {
 namespace {
 
-// addGraphTraffic() keeps a message this far to the right of its way.
-Point sideOf(const Flight& way) {
-    const Point along = unit(way.to - way.from);
-    return Point{-along.y, along.x} * 9;
-}
-
-// The way on which a message moves from one x to the other at this height.
-Flight levelWay(double from, double to, double y) {
-    const Point side = sideOf({{from, y}, {to, y}});
-    return {Point{from, y} - side, Point{to, y} - side};
+// The time that a message spends in its lane. A slow one does its waiting in its row.
+drawing::Time laneTime(const GraphMessage& message) {
+    constexpr Duration longest = std::chrono::milliseconds(6);
+    return std::min<drawing::Time>((message.due - message.sent) * 9 / 20, longest.count());
 }
 
 // Writes the message's name on the message itself, if one of the wordings fits.
@@ -34,7 +29,6 @@ void nameOnChip(GraphMessage& message, const std::vector<std::string>& wordings,
     message.chip.text = std::move(text);
     if (!message.chip.ink) message.chip.ink = Ink::follower;
     message.label = {};
-    message.hasTrail = false;
 }
 
 class BoardTraffic {
@@ -54,8 +48,10 @@ public:
             [&](const AnyWorld& holder, const MessageView& view, GraphMessage& message) {
                 style(*holder.as<protocol::World>().cluster.find(view.id), message);
             });
+        std::vector<GraphMessage> others;
         for (GraphMessage& message : traffic.messages)
-            route(message);
+            if (!route(message)) others.push_back(std::move(message));
+        traffic.messages = std::move(others);
         for (const protocol::Acceptor& acceptor : world_.acceptors) {
             for (const protocol::Proposer& proposer : world_.proposers)
                 addLane(proposer, acceptor);
@@ -71,10 +67,19 @@ public:
         lanes_.area = layout_.area;
         lanes_.maxHeadStart = 0;
         lanes_.linkEnds = [&](std::size_t a, std::size_t b) { return ways_.at({a, b}); };
-        addGraphTraffic(figure_, lanes_, std::move(traffic), obstacles());
+        KeepClear clear = obstacles();
+        addTrips(figure_, trips_, traffic, clear);
+        addGraphTraffic(figure_, lanes_, std::move(traffic), std::move(clear));
+        followTrips(figure_, trips_, restsAt(figure_.time));
     }
 
 private:
+    bool restsAt(drawing::Time time) const {
+        const Duration shown = scene_.view.instant.time.value_or(Duration());
+        return scene_.view.instant.isNarrated &&
+               std::max(scene_.moment.time, shown).count() == time;
+    }
+
     // The ends stay server indexes until route(), like those of a message that is lost when sent.
     void style(const FlyingPacket& packet, GraphMessage& message) {
         bodies_.insert_or_assign(packet.id, packet.body);
@@ -118,13 +123,6 @@ private:
     }
 
     void connect(GraphMessage& message, Point from, Point to, const Flight& way) {
-        if (message.chip.ink && message.state == GraphMessage::State::inFlight) {
-            // Labels avoid only a small disc around each message, and a chip is wider.
-            const Point right = sideOf(way);
-            const Size size = message.chip.size();
-            chipLanes_.push_back(
-                united(around(way.from + right, size), around(way.to + right, size)));
-        }
         message.from = endAt(from, serverAt(message.from));
         message.to = endAt(to, serverAt(message.to));
         ways_[std::minmax(message.from, message.to)] =
@@ -137,7 +135,8 @@ private:
         return {from, center - unit(center - from) * layout_.learnerRadius};
     }
 
-    void route(GraphMessage& message) {
+    // Returns true if the message is in flight on a trip. The graph draws all others.
+    bool route(GraphMessage& message) {
         const ServerId from = serverAt(message.from);
         const ServerId to = serverAt(message.to);
         if (message.state == GraphMessage::State::inFlight) busy_.emplace(std::minmax(from, to));
@@ -148,9 +147,11 @@ private:
         const std::size_t row = world_.acceptorOn(isRequest ? to : from)->number;
         const protocol::Proposer* proposer = world_.proposerOn(isRequest ? from : to);
         const protocol::Learner* learner = world_.learnerOn(to);
-        if (!proposer || (learner && body && std::holds_alternative<protocol::Learn>(*body)))
-            return connect(message, layout_.acceptor(row), layout_.learner(learner->number),
-                           wayToLearner(row, learner->number));
+        if (!proposer || (learner && body && std::holds_alternative<protocol::Learn>(*body))) {
+            connect(message, layout_.acceptor(row), layout_.learner(learner->number),
+                    wayToLearner(row, learner->number));
+            return false;
+        }
         const bool isOwn = body && protocol::ballotOf(*body).proposer == proposer->number;
         const std::size_t column =
             isOwn ? board_.columnOf(protocol::ballotOf(*body)) : board_.columnOf(*proposer);
@@ -165,48 +166,125 @@ private:
                 addMark(figure_, id, Role::decoration, Layer::links)
                     .add("line", lanePath(*proposer, column, row), stroked(Ink::muted, 1));
         }
-        // The replies to a broadcast arrive one behind the other.
-        constexpr double spacing = 18;
-        const Point upper{top.x, top.y + spacing * (static_cast<double>(row) + 0.5)};
-        const Point lower{top.x, layout_.acceptor(row).y + 6};
-        Flight way = isRequest ? Flight{upper, lower} : Flight{lower, upper};
-        Point end = layout_.cell(column, row).center();
-        // A blocked message dies in its lane, and any other leaves its cross beside its row.
+        const RowPlace place{proposer->number, row, column, top.x};
         const bool isBlocked =
             servers_.isCut(from.index, to.index) || servers_.isSeparated(from.index, to.index);
-        if (!isBlocked && message.state == GraphMessage::State::lost) {
-            (isRequest ? way.from : way.to) = lower - Point{0, std::min(36.0, layout_.rowPitch)};
-        } else if (!isBlocked && body) {
-            const RowPlace place{row, column, top.x};
-            if (std::holds_alternative<protocol::Prepare>(*body)) {
-                way = prepareWay(message, place);
-                end = layout_.acceptor(row);
-            } else if (const auto* promise = std::get_if<protocol::Promise>(body)) {
-                way = promiseWay(message, *promise, place);
-                end = layout_.acceptor(row) + Point{0.1, 0};
-            } else if (const auto* accept = std::get_if<protocol::Accept>(body)) {
-                way = acceptWay(message, accept->proposal.value, place);
-                end.x += 0.1;
-            }
-        }
+        const bool isPhase1 = body && (std::holds_alternative<protocol::Prepare>(*body) ||
+                                       std::holds_alternative<protocol::Promise>(*body));
+        const Point end = isPhase1 ? layout_.acceptor(row) : layout_.cell(column, row).center();
+        const Flight way = wayToCross(place, isRequest, isBlocked);
         isRequest ? connect(message, hub, end, way) : connect(message, end, hub, way);
+        if (!body || message.state == GraphMessage::State::lost) return false;
+        trips_.push_back(isRequest ? requestTrip(message, *body, place, isBlocked)
+                                   : replyTrip(message, *body, place, isBlocked));
+        return message.state == GraphMessage::State::inFlight;
     }
 
     // Where a message enters or leaves its row.
     struct RowPlace {
+        std::size_t proposer;
         std::size_t row;
         std::size_t column;
         double lane;
     };
 
-    // The left and right ends of a message's stretch of the track, which is never too short to see.
-    std::pair<double, double> stretchOf(const GraphMessage& message, double left,
-                                        double right) const {
+    // A blocked reply dies up in its lane, and any other message leaves its cross beside its row.
+    Flight wayToCross(const RowPlace& place, bool isRequest, bool isBlocked) const {
+        constexpr double spacing = 18;
+        const double top = layout_.laneTop(place.proposer, place.column).y;
+        const Point lower{place.lane, layout_.acceptor(place.row).y + 6};
+        const Point upper{place.lane, isBlocked
+                                          ? top + spacing * (static_cast<double>(place.row) + 0.5)
+                                          : lower.y - std::min(36.0, layout_.rowPitch)};
+        return isRequest ? Flight{upper, lower} : Flight{lower, upper};
+    }
+
+    // From the proposer's rim down to `bottom`, for a message of this width.
+    Polyline wayDownLane(const RowPlace& place, Point bottom, double width) const {
+        const auto inside = [&](double x) {
+            return std::max(layout_.area.x + width / 2,
+                            std::min(x, layout_.area.right() - width / 2));
+        };
+        const Point center = layout_.proposer(place.proposer);
+        const double x = inside(bottom.x);
+        Point rim{center.x, layout_.laneTop(place.proposer, place.column).y};
+        if (rim.y == center.y) {
+            rim.x = std::min(x, center.x + layout_.proposerRadius + width / 2);
+        } else if (scene_.variant == BoardVariant::rounds) {
+            rim.y = std::min(rim.y, layout_.grid.y - 36);  // above both lines of the headings
+        }
+        return {{inside(rim.x), rim.y}, {x, rim.y}, {x, bottom.y}};
+    }
+
+    Trip requestTrip(GraphMessage message, const protocol::Message& body, const RowPlace& place,
+                     bool isBlocked) {
+        const GraphMessage addressed = withAddress(message, place);
+        const Point corner{place.lane, layout_.acceptor(place.row).y};
+        Flight inRow{corner, corner + Point{0, 6}};
+        if (const auto* accept = std::get_if<protocol::Accept>(&body); accept && !isBlocked) {
+            inRow = acceptWay(message, accept->proposal.value, place);
+        } else if (!isBlocked) {
+            inRow = prepareWay(message, place);
+        }
+        Trip trip{std::move(message), {}};
+        trip.message.hasTrail = false;
+        trip.restingSize = trip.size();
+        if (scene_.showsBallots())
+            trip.restingSize.width = std::max(trip.size().width, addressed.chip.size().width);
+        trip.path = wayDownLane(place, inRow.from, trip.restingSize.width);
+        trip.turn = lengthOf(trip.path);
+        trip.path.push_back(inRow.to);
+        trip.start = trip.placeInQueue(place.row);
+        trip.turnTime = trip.message.sent + laneTime(trip.message);
+        if (scene_.showsBallots() && restsAt(trip.message.sent)) {
+            trip.message.chip = addressed.chip;
+            trip.message.label = addressed.label;
+        }
+        return trip;
+    }
+
+    // While the requests of a broadcast wait at their proposer, only their text tells them apart.
+    GraphMessage withAddress(GraphMessage message, const RowPlace& place) const {
+        const std::string address = "To " + elided(roleLabel(world_, world_.acceptors[place.row]),
+                                                   maxNameWidth / 2, size::small, Weight::bold);
+        const Point center = layout_.proposer(place.proposer);
+        const bool isBeside = layout_.laneTop(place.proposer, place.column).y == center.y;
+        const double room = isBeside ? 2 * (place.lane - center.x) - 1.4 * layout_.proposerRadius
+                                     : layout_.grid.width / 3;
+        const std::string value = std::exchange(message.chip.text, address);
+        if (!message.chip.ink) message.chip.ink = Ink::follower;
+        const std::string name = message.label.text + (value.empty() ? "" : ' ' + value);
+        nameOnChip(message, {address + ": " + name}, room);
+        if (!value.empty() && !message.label.empty())
+            message.label = message.label + ' ' + revealing(valueFact, value, "?");
+        return message;
+    }
+
+    Trip replyTrip(GraphMessage message, const protocol::Message& body, const RowPlace& place,
+                   bool isBlocked) {
+        const Rect cell = layout_.cell(place.column, place.row);
+        Flight inRow{{std::min(cell.right() + 10, place.lane), cell.center().y},
+                     {place.lane, cell.center().y}};
+        const auto* promise = isBlocked ? nullptr : std::get_if<protocol::Promise>(&body);
+        if (promise) inRow = promiseWay(message, *promise, place);
+        Trip trip{std::move(message), {}};
+        trip.message.hasTrail = false;
+        trip.restingSize = trip.size();
+        trip.path = wayDownLane(place, inRow.to, trip.size().width);
+        if (isBlocked) trip.path = {wayToCross(place, false, true).to, trip.path.back()};
+        trip.path.push_back(inRow.from);
+        std::ranges::reverse(trip.path);
+        trip.turnTime = promise ? trip.message.due - laneTime(trip.message) : trip.message.sent;
+        if (promise) trip.turn = distance(trip.path[0], trip.path[1]);
+        return trip;
+    }
+
+    // The left end of a message's stretch of the track, which is never too short to see.
+    double startOfTrack(const GraphMessage& message, double left, const RowPlace& place) const {
         constexpr double minLength = 24;
         const double half = message.chip.size().width / 2;
-        right = std::min(right, layout_.grid.right() - half);
-        left = std::max(std::min(left, right - minLength), layout_.grid.x + half);
-        return {left, std::max(right, left + minLength)};
+        const double right = std::min(place.lane, layout_.grid.right() - half);
+        return std::max(std::min(left, right - minLength), layout_.grid.x + half);
     }
 
     // From the lane to the bottom of an acceptor or of a cell.
@@ -231,8 +309,8 @@ private:
     Flight prepareWay(GraphMessage& message, const RowPlace& place) {
         nameOnChip(message, {"← " + message.label.text}, layout_.grid.width / 2);
         addTrack(message, place, bottomOfAcceptor(place.row));
-        const auto [left, right] = stretchOf(message, 0, place.lane);
-        return levelWay(right, left, layout_.track(place.row));
+        const double y = layout_.track(place.row);
+        return {{place.lane, y}, {startOfTrack(message, 0, place), y}};
     }
 
     Flight promiseWay(GraphMessage& message, const protocol::Promise& promise,
@@ -252,8 +330,8 @@ private:
         message.chip.reveals = acceptedFact;
         nameOnChip(message, wordings, 0.6 * layout_.grid.width);
         addTrack(message, place, start);
-        const auto [left, right] = stretchOf(message, start.x, place.lane);
-        return levelWay(left, right, layout_.track(place.row));
+        const double y = layout_.track(place.row);
+        return {{startOfTrack(message, start.x, place), y}, {place.lane, y}};
     }
 
     Flight acceptWay(GraphMessage& message, Symbol value, const RowPlace& place) const {
@@ -266,9 +344,9 @@ private:
         const BoardCell::State state = board_.columns[place.column].cells[place.row].state;
         const bool bounces = state == BoardCell::State::vote ||
                              (state == BoardCell::State::closed && scene_.showsPromises());
-        return levelWay(start,
-                        bounces ? std::min(outside - cell.width / 5, start - 16) : cell.center().x,
-                        cell.center().y);
+        const Point center = cell.center();
+        return {{start, center.y},
+                {bounces ? std::min(outside - cell.width / 5, start - 16) : center.x, center.y}};
     }
 
     Path lanePath(const protocol::Proposer& proposer, std::size_t column, std::size_t row) const {
@@ -366,7 +444,7 @@ private:
 
     // A label may lie on an empty cell.
     KeepClear obstacles() const {
-        KeepClear clear{layout_.area, {}, chipLanes_};
+        KeepClear clear{layout_.area, {}, {}};
         for (const Mark& mark : figure_.marks)
             if (mark.layer > Layer::links && (mark.parts.size() > 1 || !mark.find("answer-area")))
                 clear.rects.push_back(boundsOf(mark));
@@ -386,7 +464,7 @@ private:
     std::set<std::pair<ServerId, ServerId>> busy_;
     std::set<std::pair<ServerId, ServerId>> linked_;
     std::vector<Mark> voteLinks_;
-    std::vector<Rect> chipLanes_;
+    std::vector<Trip> trips_;
     int extraLanes_ = 0;
     Path border_;
 };

@@ -8,6 +8,7 @@
 
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
+#include "drawing/waypoints.h"
 #include "figures/notation.h"
 #include "kernel/short_text.h"
 #include "session/commands/commands.h"
@@ -25,7 +26,7 @@ drawing::Mark outlineAround(const drawing::Mark& mark, bool isFocus) {
     drawing::Mark outline;
     outline.id = drawing::ItemId(isFocus ? "focus-outline" : "hover-outline");
     outline.place = mark.place;
-    outline.flight = mark.flight;
+    flyThrough(outline, waypointsOf(mark));
     drawing::Style style = drawing::stroked(drawing::Ink::accent, isFocus ? 2.5 : 2);
     style.opacity = isFocus ? 1 : 0.5;
     drawing::Rect bounds;
