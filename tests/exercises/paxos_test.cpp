@@ -106,6 +106,14 @@ TEST(PaxosExercises, EachQuorumHasItsOwnValue) {
     EXPECT_THAT(labels, ElementsAre("A1 reports (your pick)", "A2 reports"));
 }
 
+TEST(PaxosExercises, BoardValuesHavePlainBallots) {
+    const auto asked = ask("given A1 accepted=1.P1=x\ngiven A2 accepted=1.P2=y", "fill",
+                           "board-values z A1+A2", "propose P1 z\nsettle");
+    ASSERT_TRUE(asked.sheet) << asked.error;
+    EXPECT_EQ(asked.sheet->items[1].answer, "y in 2");
+    EXPECT_THAT(answersOf(*asked.sheet), ElementsAre("y"));
+}
+
 TEST(PaxosExercises, ChosenSlotsNeedOneBallot) {
     const auto asked =
         ask("multi on\ngiven A1 accepted.1..2=1.P1=a\ngiven A2 accepted.1=1.P2=a accepted.2=1.P1=a",

@@ -73,6 +73,8 @@ std::nullopt_t fail(std::string& error, const char* message);
 std::optional<Sheet> buildTrace(const Request& request, std::string& error);
 std::optional<Sheet> buildGranted(const Request& request, std::string& error);
 std::optional<Sheet> buildValues(const Request& request, std::string& error);
+std::optional<Sheet> buildBoardValues(const Request& request,
+                                      std::string& error);
 std::optional<Sheet> buildChosen(const Request& request, std::string& error);
 std::optional<Sheet> buildLog(const Request& request, std::string& error);
 std::optional<Sheet> buildMembers(const Request& request, std::string& error);

@@ -2,6 +2,7 @@
 // Exercises about which value is proposed or chosen, and by which acceptors.
 #include "exercises/paxos/parts.h"
 #include "kernel/label.h"
+#include "paxos/board.h"
 #include "paxos/outbox.h"
 
 namespace lockstep::exercises::paxos {
@@ -9,9 +10,12 @@ namespace {
 
 constexpr Slot maxRows = 10;
 
+using VoteText = std::string (*)(const World&, const Vote&);
+
 // What a proposer has been told about one slot.
 struct Selection {
     std::vector<std::pair<ServerId, Vote>> reports;
+    VoteText textOfVote = voteText;
     bool isLearned = false;
     bool isGap = false;
 };
@@ -47,7 +51,7 @@ Explanation explainSelection(const World& world, const Selection& selection,
         result.lines.push_back(
             {acceptorName(world, acceptor) +
                  (isPicked ? " reports (your pick)" : " reports"),
-             voteText(world, vote), isPicked});
+             selection.textOfVote(world, vote), isPicked});
     }
     if (matches == 0) return result;
     result.title =
@@ -219,9 +223,23 @@ Selection addReports(Sheet& sheet, const std::vector<Arrival>& promises,
     return selection;
 }
 
-}  // namespace
+// "x in 3", as a promise reports it on the board.
+std::string boardVoteText(const World& world, const Vote& vote) {
+    if (vote.none()) return "none";
+    return valueText(world, vote.value) + " in " +
+           protocol::plainBallot(world, vote.ballot);
+}
 
-std::optional<Sheet> buildValues(const Request& request, std::string& error) {
+std::vector<ServerSet> quorumsAskedFor(const Request& request,
+                                       const World& world) {
+    std::vector<ServerSet> quorums;
+    for (std::size_t i = 1; i < request.arguments.size(); ++i)
+        quorums.push_back(readAcceptors(request.arguments[i], world));
+    return quorums.empty() ? quorumsOf(world, world.quorum1()) : quorums;
+}
+
+std::optional<Sheet> valuesSheet(const Request& request, VoteText textOfVote,
+                                 std::string& error) {
     const Snapshot snapshot = worldAtQuestion(request);
     const auto& world = snapshot->as<World>();
     if (world.dials.multi)
@@ -229,10 +247,7 @@ std::optional<Sheet> buildValues(const Request& request, std::string& error) {
     if (request.arguments.empty())
         return fail(error, "give the proposer's own value, as in 'values z'");
     const Symbol own = world.setup->symbols.intern(request.arguments[0]);
-    std::vector<ServerSet> quorums;
-    for (std::size_t i = 1; i < request.arguments.size(); ++i)
-        quorums.push_back(readAcceptors(request.arguments[i], world));
-    if (quorums.empty()) quorums = quorumsOf(world, world.quorum1());
+    const std::vector<ServerSet> quorums = quorumsAskedFor(request, world);
     Sheet sheet;
     sheet.corner = "Promises from";
     addAcceptorColumns(sheet, world, "Proposes");
@@ -248,11 +263,12 @@ std::optional<Sheet> buildValues(const Request& request, std::string& error) {
                         "list up to 10 different phase 1 quorums, as in "
                         "'values z A1+A2 A2+A3'");
         sheet.rows.push_back(acceptorNames(world, quorum));
-        Selection& selection = selections.emplace_back();
+        Selection& selection =
+            selections.emplace_back(Selection{{}, textOfVote});
         for (const ServerId server : quorum) {
             const Acceptor& acceptor = *world.acceptorOn(server);
             const Vote& vote = acceptor.accepted[1];
-            addGiven(sheet, acceptor.number, voteText(world, vote));
+            addGiven(sheet, acceptor.number, textOfVote(world, vote));
             if (vote.none()) continue;
             selection.reports.emplace_back(server, vote);
             addOption(options, valueText(world, vote.value));
@@ -268,6 +284,17 @@ std::optional<Sheet> buildValues(const Request& request, std::string& error) {
                     "one first");
     finishSelections(sheet, snapshot, selections, options);
     return sheet;
+}
+
+}  // namespace
+
+std::optional<Sheet> buildValues(const Request& request, std::string& error) {
+    return valuesSheet(request, voteText, error);
+}
+
+std::optional<Sheet> buildBoardValues(const Request& request,
+                                      std::string& error) {
+    return valuesSheet(request, boardVoteText, error);
 }
 
 std::optional<Sheet> buildChosen(const Request& request, std::string& error) {
