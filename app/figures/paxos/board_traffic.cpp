@@ -148,8 +148,9 @@ private:
         const protocol::Proposer* proposer = world_.proposerOn(isRequest ? from : to);
         const protocol::Learner* learner = world_.learnerOn(to);
         if (!proposer || (learner && body && std::holds_alternative<protocol::Learn>(*body))) {
-            connect(message, layout_.acceptor(row), layout_.learner(learner->number),
-                    wayToLearner(row, learner->number));
+            Flight way = wayToLearner(row, learner->number);
+            way.from.x += 22;  // clear of the last lane
+            connect(message, layout_.acceptor(row), layout_.learner(learner->number), way);
             return false;
         }
         const bool isOwn = body && protocol::ballotOf(*body).proposer == proposer->number;
@@ -251,7 +252,8 @@ private:
         const bool isBeside = layout_.laneTop(place.proposer, place.column).y == center.y;
         const double room = isBeside ? 2 * (place.lane - center.x) - 1.4 * layout_.proposerRadius
                                      : layout_.grid.width / 3;
-        const std::string value = std::exchange(message.chip.text, address);
+        std::string value = std::exchange(message.chip.text, address);
+        if (value.ends_with("…")) value.clear();
         if (!message.chip.ink) message.chip.ink = Ink::follower;
         const std::string name = message.label.text + (value.empty() ? "" : ' ' + value);
         nameOnChip(message, {address + ": " + name}, room);
