@@ -28,6 +28,6 @@ lockstep_test(test_sheet_diagram sheet_diagram_test.cpp
   LIBS lockstep_session lockstep_slides lockstep_svg)
 lockstep_test(test_learner_view learner_view_test.cpp LIBS lockstep_session)
 lockstep_test(test_user_invariants user_invariants_test.cpp LIBS lockstep_session)
-lockstep_test(test_cues cue_table_test.cpp cursor_test.cpp presenter_test.cpp
+lockstep_test(test_cues restored_scenario_test.cpp cue_table_test.cpp cursor_test.cpp presenter_test.cpp
   LIBS lockstep_session lockstep_lab)
 lockstep_test(test_unfinished_work unfinished_work_test.cpp LIBS lockstep_session)

@@ -302,6 +302,31 @@ test.describe('without animation', () => {
         await expect(page.getByRole('dialog')).toContainText('Crash a server');
     });
 
+    test('a scenario keeps its sentences on the projector, even after a reload', async ({
+        page,
+    }) => {
+        const callout = page.locator('[data-i="cue"]');
+        const advance = async () => {
+            const before = (await callout.textContent()) ?? '';
+            await page.keyboard.press('ArrowRight');
+            await expect(callout).not.toHaveText(before);
+            return ((await callout.textContent()) ?? '').replace(/\s/g, '');
+        };
+        const expectSentence = (words: string) =>
+            expect.poll(async () => (await callout.textContent())?.replace(/\s/g, '')).toBe(words);
+        await page.goto('#/sandbox/breaker');
+        const second = await advance();
+        const third = await advance();
+        await page.keyboard.press('ArrowLeft');
+        await expectSentence(second);
+        await page.keyboard.press('F5');
+        await expect(page.locator('.live-slide')).toBeVisible();
+        await expectSentence(second);
+        expect(await advance()).toBe(third);
+        await page.reload();
+        await expectSentence(third);
+    });
+
     test('a number and Enter go to that slide, in either window', async ({ page }) => {
         await open(page, `${LECTURE}?slide=1`);
         const presenter = await openPresenter(page);

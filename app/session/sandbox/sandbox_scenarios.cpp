@@ -6,6 +6,7 @@
 #include "figures/catalog.h"
 #include "lesson/link_ids.h"
 #include "script/reader.h"
+#include "script/recording.h"
 #include "session/playback/cue_table.h"
 #include "session/sandbox/first_run.h"
 #include "session/sandbox/sandbox_controller.h"
@@ -40,6 +41,22 @@ ScenarioScript scenarioScriptOf(const script::Script& source) {
     for (const script::Command& command : source.commands)
         commands.push_back(command.text);
     return ScenarioScript(std::move(commands));
+}
+
+// Whether `run` has the header and every step of `written`. It may have more steps and branches.
+bool containsRun(const Timeline& run, const Timeline& written) {
+    const std::vector<BranchInfo> own = run.branches();
+    const std::vector<BranchInfo> wanted = written.branches();
+    if (own.size() < wanted.size() ||
+        script::writeHead(run.setup().scenario) != script::writeHead(written.setup().scenario))
+        return false;
+    for (std::size_t i = 0; i < wanted.size(); ++i) {
+        if (own[i].tip < wanted[i].tip) return false;
+        const int branch = static_cast<int>(i);
+        for (Step step = 1; step <= wanted[i].tip; ++step)
+            if (run.recordedOn(branch, step) != written.recordedOn(branch, step)) return false;
+    }
+    return true;
 }
 
 }  // namespace
@@ -180,11 +197,19 @@ void SandboxController::restoreScenario(const std::shared_ptr<Timeline>& timelin
     std::vector<Fault> errors;
     const auto source =
         script::readScript(scenarios[found.index].script.text, run_.catalog(), errors);
-    addOrigin({.timeline = timeline,
-               .scenario = found.index,
-               .isChanged = true,
-               .hasUserActions = true,
-               .script = source ? scenarioScriptOf(*source) : ScenarioScript()});
+    Origin origin{.timeline = timeline,
+                  .scenario = found.index,
+                  .isChanged = true,
+                  .hasUserActions = true,
+                  .script = source ? scenarioScriptOf(*source) : ScenarioScript()};
+    // A saved run has no notes, so they are placed by recording the scenario again.
+    ScenarioScript recorded = origin.script;
+    const auto written =
+        source ? Timeline::start(timeline->topic(), source->scenario, errors) : nullptr;
+    origin.isAsWritten =
+        written && recorded.record(*written).empty() && containsRun(*timeline, *written);
+    if (origin.isAsWritten) origin.script = std::move(recorded);
+    addOrigin(std::move(origin));
 }
 
 void SandboxController::addOrigin(Origin origin) {

@@ -96,4 +96,17 @@ void goToCue(Simulation& simulation, std::size_t index) {
     if (index < cues.size() && !simulation.run.holdsBack()) simulation.playback.jumpTo(cues[index]);
 }
 
+std::optional<std::size_t> shownNote(const Simulation& simulation) {
+    const Cue* cue = simulation.playback.cue();
+    return cue && cue->source == Cue::Source::note ? std::optional(cue->noteIndex) : std::nullopt;
+}
+
+void restoreNote(Simulation& simulation, std::size_t index) {
+    const PlacedNotes& notes = simulation.run.cues().notes();
+    const Timeline& timeline = simulation.run.timeline();
+    if (index < notes.size() && notes[index].branch == timeline.branch() &&
+        notes[index].step == timeline.step())
+        simulation.playback.jumpTo(cueOfNote(notes, index));
+}
+
 }  // namespace lockstep::session

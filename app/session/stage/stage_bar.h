@@ -2,6 +2,7 @@
 // What the stage's title and its row of controls show, in both front ends.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "session/run/simulation.h"
@@ -31,5 +32,9 @@ std::string runTitle(const Simulation& simulation);
 void goOn(Simulation& simulation);
 // For a click on the progress indicator. The index is below StageBar::cues.
 void goToCue(Simulation& simulation, std::size_t index);
+// A script's position is a step, but several notes can share one. These save and restore which of
+// them is shown. A note of any other step is ignored.
+std::optional<std::size_t> shownNote(const Simulation& simulation);
+void restoreNote(Simulation& simulation, std::size_t index);
 
 }  // namespace lockstep::session

@@ -183,7 +183,7 @@ std::string SandboxScreen::open(const request::OpenSandbox& request) {
     if (!request.script) {
         error = openTopic(request.topic, request.scenario);
     } else if (!request.saved) {
-        error = openScript(*request.script);
+        error = openScript(*request.script, request.scenario);
     } else if (auto run = playSavedRun(*request.script, *request.saved, context_.catalog, error)) {
         openRun(std::move(run));
     }
@@ -247,10 +247,11 @@ void SandboxScreen::adopt(std::shared_ptr<OpenedRun> opened) {
     if (previous.id == runId_) previous = {};
 }
 
-std::string SandboxScreen::openScript(const std::string& source) {
+std::string SandboxScreen::openScript(const std::string& source, const std::string& scenario) {
     std::string error;
     if (auto timeline = playUntrusted(source, context_.catalog, error))
-        openRun(std::make_shared<OpenedRun>(OpenedRun{std::move(timeline)}));
+        openRun(std::make_shared<OpenedRun>(
+            OpenedRun{.timeline = std::move(timeline), .scenario = scenario}));
     return error;
 }
 
@@ -380,6 +381,7 @@ msg::SandboxUpdate SandboxScreen::update() {
         .canSetUp = setUp_.isAvailable(),
         .setUp = setUp_.view(),
         .scenario = stage_.sandbox.scenario(),
+        .note = session::shownNote(stage_),
         .controls = changedControls(),
         .track = isInspecting_ ? track_.update() : std::nullopt};
     if (!isInspecting_) return view;

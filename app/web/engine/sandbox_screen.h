@@ -16,7 +16,7 @@ public:
     // These return an error message, which is empty on success. One must succeed before any use.
     std::string open(const request::OpenSandbox& request);
     std::string openTopic(const std::string& id, const std::string& scenario = {});
-    std::string openScript(const std::string& source);
+    std::string openScript(const std::string& source, const std::string& scenario);
     // This can take the place of them.
     void openRun(std::shared_ptr<OpenedRun> opened);
     SetUpMode& setUp() { return setUp_; }

@@ -23,6 +23,8 @@ struct RoleKey {
 
 struct RunScript {
     std::string script;
+    std::string scenario = {};  // that the run began with
+    std::optional<std::size_t> note = {};
 };
 
 struct TopicId {
@@ -119,6 +121,8 @@ struct PresentationBookmark {
     std::optional<int> minutes = {};
     std::map<std::string, Votes> votes = {};
     std::optional<std::string> script = {};
+    std::optional<std::string> scenario = {};
+    std::optional<std::size_t> note = {};
 };
 
 struct KeyCommand {

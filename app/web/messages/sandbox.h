@@ -165,6 +165,7 @@ struct SandboxUpdate {
     bool canSetUp;
     std::optional<SetUp> setUp = {};
     std::optional<std::size_t> scenario = {};
+    std::optional<std::size_t> note = {};          // the index of the one that is shown
     std::optional<SandboxControls> controls = {};  // absent while they stay the same
     std::optional<Track> track = {};
     std::optional<std::vector<Rule>> rules = {};
@@ -221,7 +222,7 @@ struct OpenSandbox : Command {
     std::optional<std::string> script;
     std::optional<msg::SavedRun> saved;  // if the script is an autosave
     std::string topic = {};
-    std::string scenario = {};  // as in a link; by default, the first
+    std::string scenario = {};  // as in a link; without a script, the first by default
     bool resumes = false;       // prefers the topic's latest run to `script` and `scenario`
     bool isSetUp = false;
     std::string draft = {};

@@ -131,7 +131,8 @@ function lessonCommand(id: string, page: string | null): Command {
  * The history entry of a run holds the link to its autosave. That of a draft holds a link to the
  * run that Cancel returns to.
  */
-async function runCommand(packed: string, isSetUp: boolean, earlier: unknown): Promise<Command> {
+async function runCommand(packed: string, query: string, earlier: unknown): Promise<Command> {
+    const isSetUp = `?${query}` === SET_UP;
     const saved = !isSetUp && isSavedRunLink(earlier) && (await loadRun(earlier));
     if (saved) return { call: 'openSandbox', ...saved };
     const script = await unpackScript(packed);
@@ -140,7 +141,8 @@ async function runCommand(packed: string, isSetUp: boolean, earlier: unknown): P
         if (route.page === 'screen' && route.open.call === 'openSandbox')
             return { ...route.open, draft: script };
     }
-    return { call: 'openSandbox', script, isSetUp };
+    const scenario = new URLSearchParams(query).get('scenario') ?? '';
+    return { call: 'openSandbox', script, scenario, isSetUp };
 }
 
 /** The engine uses the saved link only if it no longer has the topic's run in memory. */
@@ -207,7 +209,7 @@ async function parse(fragment: string, teachingPage?: TeachingPage): Promise<Rou
         case 'run': {
             // A link from storage or from a draft's entry has no history entry of its own.
             const state = fragment === window.location.hash ? entryState() : null;
-            return screen(await runCommand(name, `?${query ?? ''}` === SET_UP, state));
+            return screen(await runCommand(name, query ?? '', state));
         }
         default:
             throw new SyntaxError(page);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Opens presentations, restores them after a reload, and answers the page's questions about keys.
 #include <algorithm>
+#include <tuple>
 
 #include "base/message.h"
 #include "kernel/characters.h"
@@ -9,6 +10,7 @@
 #include "session/lesson/lesson_status.h"
 #include "session/library/forfeit.h"
 #include "session/presentation/presentation_keys.h"
+#include "session/stage/stage_bar.h"
 #include "web/teaching/present_screen.h"
 #include "web/teaching/teaching.h"
 
@@ -82,13 +84,16 @@ std::string PresentationSource::loadPoll(const std::string& key) {
 
 std::string PresentationSource::loadRun() {
     const auto* linked = std::get_if<msg::RunScript>(&request_.source);
-    std::string error = saved_.script ? sandbox_->openScript(*saved_.script)
-                        : linked
-                            ? sandbox_->openScript(linked->script)
+    msg::RunScript run = linked ? *linked : msg::RunScript();
+    run.scenario = saved_.scenario.value_or(run.scenario);
+    if (saved_.script) std::tie(run.script, run.note) = std::tie(*saved_.script, saved_.note);
+    std::string error = linked || saved_.script
+                            ? sandbox_->openScript(run.script, run.scenario)
                             : sandbox_->openTopic(std::get<msg::TopicId>(request_.source).topic);
     if (!error.empty()) return error;
     Stage& stage = *sandbox_->stages().front();
     stage.playback.pause();
+    if (run.note) session::restoreNote(stage, *run.note);
     presentation_ = {stage.topic().title, lesson::stopsOf(stage.run.sharedTimeline()), {}};
     if (presentation_.stops.empty()) return {};
     if (const auto copy =
@@ -120,9 +125,12 @@ void PresentationSource::addBookmarkQuery(PresentScreen& screen) const {
                                                .minutes = screen.player().presentation().minutes};
             for (const auto& [question, votes] : progress.votes)
                 bookmark.votes[question] = votesMessage(votes);
-            const Timeline& run = screen.stages().front()->timeline();
-            if (!screen.player().hasStops() && run.stepCount() <= maxBookmarkedSteps)
-                bookmark.script = script::writeSession(run);
+            if (screen.player().hasStops()) return bookmark;
+            Stage& stage = *screen.stages().front();
+            bookmark.scenario = stage.sandbox.scenarioIdOf(stage.timeline());
+            bookmark.note = session::shownNote(stage);
+            if (stage.timeline().stepCount() <= maxBookmarkedSteps)
+                bookmark.script = script::writeSession(stage.timeline());
             return bookmark;
         });
 }

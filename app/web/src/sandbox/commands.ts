@@ -12,7 +12,7 @@ import { actionEntries } from './actions';
 import { scenarioEntries } from './chooser';
 import { earlierRuns } from './earlier_runs';
 import { chooseRunFile, downloadRun } from './run_file';
-import { packRun } from './run_link';
+import { linkToPresentation, packRun } from './run_link';
 
 export interface CommandHost {
     store: Store;
@@ -161,7 +161,7 @@ function teachingBindings({ store, withTeaching, compare }: CommandHost): Bindin
         teach: leadsTo(links.teach),
         gallery: leadsTo(links.gallery),
         present: uses(async () => {
-            navigate(links.presentRun(await packRun(store)));
+            navigate(await linkToPresentation(store));
         }),
         copyImage: uses((teaching) => teaching.copyScreen(store)),
         export: uses((teaching) => {

@@ -19,8 +19,16 @@ const scriptOfRun = (store: Store) => store.query('script', { ignoresDraft: true
 
 export const isChanged = (view: SandboxView) => !view.isUnchanged && !view.isAsOpened;
 
+/** A script has neither the sentences nor the panels of its scenario, so a link names it. */
+function scenarioQuery({ scenarios, scenario = -1 }: SandboxView): string {
+    const id = scenarios[scenario]?.id;
+    return id ? `?scenario=${encodeURIComponent(id)}` : '';
+}
+
 const linkToRun = async (view: SandboxView, script: string) =>
-    view.isUnchanged && !view.cues.bar.canGoBack ? linkToScenario(view) : runLink(script);
+    view.isUnchanged && !view.cues.bar.canGoBack
+        ? linkToScenario(view)
+        : runLink(script, scenarioQuery(view));
 
 export const linkTo = (view: SandboxView, store: Store) =>
     view.setUp ? runLink(store.query('script', {}), SET_UP) : linkToRun(view, scriptOfRun(store));
@@ -161,4 +169,12 @@ export async function packRun(store: Store): Promise<string> {
     if (view.setUp) showInAddressBar(links.run(packed) + SET_UP, saved ?? (await runLink(run)));
     else if (saved || location.hash !== links.runFile) showInAddressBar(links.run(packed), saved);
     return packed;
+}
+
+/** The link that presents the run from the sentence on screen. */
+export async function linkToPresentation(store: Store): Promise<string> {
+    const { view } = store;
+    const link = links.presentRun(await packRun(store));
+    if (view.kind !== 'sandbox' || !scenarioQuery(view)) return link;
+    return link + scenarioQuery(view) + (view.note === undefined ? '' : `&note=${view.note}`);
 }

@@ -43,10 +43,14 @@ function PresentPage({ source, slide }: PresentProps) {
     );
 }
 
-async function sourceOf(parts: string[]): Promise<Source> {
+async function sourceOf(parts: string[], query: URLSearchParams): Promise<Source> {
     const name = parts.slice(1).join('/');
     if (!parts[0]) throw new SyntaxError('The link names nothing to present.');
-    if (parts[0] === 'run' && name) return { script: await unpackScript(name) };
+    if (parts[0] === 'run' && name) {
+        const run = { script: await unpackScript(name), scenario: query.get('scenario') ?? '' };
+        const note = /^\d{1,6}$/.exec(query.get('note') ?? '');
+        return note ? { ...run, note: Number(note[0]) } : run;
+    }
     if (parts[0] === 'node' && name) return { role: name };
     if (parts[0] === 'topic' && name) return { topic: name };
     return { lesson: parts.join('/') };
@@ -56,5 +60,5 @@ async function sourceOf(parts: string[]): Promise<Source> {
 export async function presentPage(parts: string[], query: URLSearchParams): Promise<VNode> {
     if (parts.join('/') === PRESENTER_VIEW) return <PresenterPage />;
     const slide = checkedName(query.get('slide') ?? '0');
-    return <PresentPage source={await sourceOf(parts)} slide={slide} />;
+    return <PresentPage source={await sourceOf(parts, query)} slide={slide} />;
 }
