@@ -239,6 +239,9 @@ TEST_F(LessonEditor, UnsavedWorkSurvivesACrashUntilItIsDiscarded) {
     io::SavedFiles otherWindow;
     EXPECT_FALSE(window::author::findAbandonedDraft(otherWindow)) << "its window is still running";
     window.reset();  // without a close event
+    // This is what a window leaves if it is killed while it takes the lock.
+    QFile emptyLock(drafts.filePath(drafts.entryList({u"*.json"_s}).value(0) + u".lock"_s));
+    ASSERT_TRUE(emptyLock.open(QIODevice::WriteOnly));
     open();
     author().offerRecovery();
     answer(u"Continue editing"_s);

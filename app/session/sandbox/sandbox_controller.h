@@ -66,8 +66,8 @@ public:
     std::string openScenario(std::size_t index);
     // Continues a run that the user left. Its next action gets an answer.
     void resume(std::shared_ptr<Timeline> timeline, const RunFile& file);
-    // Before a saved run is opened, gives it its scenario's screen, and its notes if it still has
-    // the scenario's steps. It counts as the user's own work. An unknown id has no effect.
+    // Before a saved run is opened, gives it its scenario's screen, and its notes if they are
+    // still true of it. It counts as the user's own work. An unknown id has no effect.
     void restoreScenario(const std::shared_ptr<Timeline>& timeline, const std::string& id);
     // Like Run::restart(), but also replays the current scenario's script as far as it still can.
     // A run that was playing keeps playing. This does not ask first.

@@ -6,7 +6,6 @@
 #include "figures/catalog.h"
 #include "lesson/link_ids.h"
 #include "script/reader.h"
-#include "script/recording.h"
 #include "session/playback/cue_table.h"
 #include "session/sandbox/first_run.h"
 #include "session/sandbox/sandbox_controller.h"
@@ -43,20 +42,25 @@ ScenarioScript scenarioScriptOf(const script::Script& source) {
     return ScenarioScript(std::move(commands));
 }
 
-// Whether `run` has the header and every step of `written`. It may have more steps and branches.
-bool containsRun(const Timeline& run, const Timeline& written) {
-    const std::vector<BranchInfo> own = run.branches();
-    const std::vector<BranchInfo> wanted = written.branches();
-    if (own.size() < wanted.size() ||
-        script::writeHead(run.setup().scenario) != script::writeHead(written.setup().scenario))
-        return false;
-    for (std::size_t i = 0; i < wanted.size(); ++i) {
-        if (own[i].tip < wanted[i].tip) return false;
-        const int branch = static_cast<int>(i);
-        for (Step step = 1; step <= wanted[i].tip; ++step)
-            if (run.recordedOn(branch, step) != written.recordedOn(branch, step)) return false;
-    }
-    return true;
+void moveTo(Timeline& timeline, int branch, Step step, Time time) {
+    timeline.switchTo(branch, 0);
+    timeline.seek(step);
+    timeline.wait(time);
+}
+
+// Whether `run` is in the same state as `written` at each of its notes. It keeps its position.
+bool agreesAtNotes(Timeline& run, Timeline& written, const PlacedNotes& notes) {
+    const std::vector<BranchInfo> branches = run.branches();
+    const Timeline::Savepoint before = run.savepoint();
+    const bool agrees = std::ranges::all_of(notes, [&](const PlacedNote& note) {
+        const auto branch = static_cast<std::size_t>(note.branch);
+        if (branch >= branches.size() || note.step > branches[branch].tip) return false;
+        for (Timeline* timeline : {&run, &written})
+            moveTo(*timeline, note.branch, note.step, {});
+        return run.world().digest() == written.world().digest();
+    });
+    moveTo(run, before.branch, before.step, before.time);
+    return agrees;
 }
 
 }  // namespace
@@ -206,8 +210,8 @@ void SandboxController::restoreScenario(const std::shared_ptr<Timeline>& timelin
     ScenarioScript recorded = origin.script;
     const auto written =
         source ? Timeline::start(timeline->topic(), source->scenario, errors) : nullptr;
-    origin.isAsWritten =
-        written && recorded.record(*written).empty() && containsRun(*timeline, *written);
+    origin.isAsWritten = written && recorded.record(*written).empty() &&
+                         agreesAtNotes(*timeline, *written, recorded.notes());
     if (origin.isAsWritten) origin.script = std::move(recorded);
     addOrigin(std::move(origin));
 }

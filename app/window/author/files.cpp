@@ -44,7 +44,8 @@ QString imageFolderOf(const QString& draftFile) {
 std::shared_ptr<QLockFile> lockDraft(const QString& draftFile) {
     auto lock = std::make_shared<QLockFile>(draftFile + u".lock"_s);
     lock->setStaleLockTime(0);
-    return lock->tryLock() ? lock : nullptr;
+    // A crash can leave the file without a process id. Removing it fails while anyone holds it.
+    return lock->tryLock() || (lock->removeStaleLockFile() && lock->tryLock()) ? lock : nullptr;
 }
 
 // A lesson file may be in UTF-16, so its bytes cannot be a JSON string.
