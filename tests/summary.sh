@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 # Counts the results in ctest's logs. ctest itself counts a skipped test as passed.
 
-passed=0 failed=0 skipped=()
+passed=0 failed=0 skipped=() first_failure=
 
 # count_results LOG CTEST_EXIT_CODE
 count_results() {
@@ -16,6 +16,7 @@ count_results() {
     passed=$((passed + good))
     failed=$((failed + bad))
     skipped+=("${names[@]}")
+    [[ -n $first_failure ]] || first_failure=$(grep -a -m 1 -A 7 ': Failure$' "$1" | cut -c 1-300 || true)
 }
 
 # print_summary FAIL_ON_SKIP: prints the counts, and fails if the run did.
@@ -29,6 +30,8 @@ print_summary() {
             echo 'tests/run --no-skips installs the programs that these tests need.'
         fi
     fi
+    # Its own output is thousands of lines earlier.
+    [[ -z $first_failure ]] || printf 'First failure:\n%s\n\n' "$first_failure"
     echo "$passed passed, $failed failed, ${#skipped[@]} skipped"
     [[ $failed -eq 0 && ($1 -eq 0 || ${#skipped[@]} -eq 0) ]]
 }
