@@ -319,7 +319,7 @@ test.describe('without animation', () => {
         const third = await advance();
         await page.keyboard.press('ArrowLeft');
         await expectSentence(second);
-        await page.keyboard.press('F5');
+        await button(page, 'Present').click();
         await expect(page.locator('.live-slide')).toBeVisible();
         await expectSentence(second);
         expect(await advance()).toBe(third);
