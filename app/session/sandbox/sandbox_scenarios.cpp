@@ -42,6 +42,27 @@ ScenarioScript scenarioScriptOf(const script::Script& source) {
     return ScenarioScript(std::move(commands));
 }
 
+void moveTo(Timeline& timeline, int branch, Step step, Time time) {
+    timeline.switchTo(branch, 0);
+    timeline.seek(step);
+    timeline.wait(time);
+}
+
+// Whether `run` is in the same state as `written` at each of its notes. It keeps its position.
+bool agreesAtNotes(Timeline& run, Timeline& written, const PlacedNotes& notes) {
+    const std::vector<BranchInfo> branches = run.branches();
+    const Timeline::Savepoint before = run.savepoint();
+    const bool agrees = std::ranges::all_of(notes, [&](const PlacedNote& note) {
+        const auto branch = static_cast<std::size_t>(note.branch);
+        if (branch >= branches.size() || note.step > branches[branch].tip) return false;
+        for (Timeline* timeline : {&run, &written})
+            moveTo(*timeline, note.branch, note.step, {});
+        return run.world().digest() == written.world().digest();
+    });
+    moveTo(run, before.branch, before.step, before.time);
+    return agrees;
+}
+
 }  // namespace
 
 const lesson::Sandbox& SandboxController::contentOf(const TopicInterface& topic) const {
@@ -180,11 +201,19 @@ void SandboxController::restoreScenario(const std::shared_ptr<Timeline>& timelin
     std::vector<Fault> errors;
     const auto source =
         script::readScript(scenarios[found.index].script.text, run_.catalog(), errors);
-    addOrigin({.timeline = timeline,
-               .scenario = found.index,
-               .isChanged = true,
-               .hasUserActions = true,
-               .script = source ? scenarioScriptOf(*source) : ScenarioScript()});
+    Origin origin{.timeline = timeline,
+                  .scenario = found.index,
+                  .isChanged = true,
+                  .hasUserActions = true,
+                  .script = source ? scenarioScriptOf(*source) : ScenarioScript()};
+    // A saved run has no notes, so they are placed by recording the scenario again.
+    ScenarioScript recorded = origin.script;
+    const auto written =
+        source ? Timeline::start(timeline->topic(), source->scenario, errors) : nullptr;
+    origin.isAsWritten = written && recorded.record(*written).empty() &&
+                         agreesAtNotes(*timeline, *written, recorded.notes());
+    if (origin.isAsWritten) origin.script = std::move(recorded);
+    addOrigin(std::move(origin));
 }
 
 void SandboxController::addOrigin(Origin origin) {
