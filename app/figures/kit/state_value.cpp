@@ -38,8 +38,8 @@ void addStateValue(Mark& mark, const std::string& key, const StateValue& value, 
     if (value.ink == Ink::text || value.ink == Ink::muted) {
         mark.add(key, Box{rect, 4}, stroked(Ink::line, 0.8, dash)).reveals = value.reveals;
     } else if (value.ink) {
-        mark.add(key, Box{rect, 4}, outlined(value.ink.soft(), value.ink, 1, dash)).reveals =
-            value.reveals;
+        const Ink fill = value.isPending ? Ink::panel : value.ink.soft();
+        mark.add(key, Box{rect, 4}, outlined(fill, value.ink, 1, dash)).reveals = value.reveals;
     }
     // The text is never colored, because its question mark would give the value away.
     mark.label(key + "-text", value.phrase(), rect.center(), textSize, Weight::semibold, Ink::text);

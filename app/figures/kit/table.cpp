@@ -438,8 +438,9 @@ Panel stillTablePanel(const std::string& name, Table table, const ViewState& vie
 
 LegendItem cellLegend(std::string text, Dash dash) {
     return {std::move(text), [dash](Mark& mark) {
+                const Ink fill = dash == Dash::solid ? Ink::follower.soft() : Ink::panel;
                 mark.add("cell", Box{around({}, {16, 12}), 3},
-                         outlined(Ink::follower.soft(), Ink::follower, 1.3, dash));
+                         outlined(fill, Ink::follower, 1.3, dash));
             }};
 }
 

@@ -265,14 +265,7 @@ Table logTable(const Scene& scene, bool showsCommands) {
         hasPending = hasPending || last > server.commitIndex;
     }
     if (hasCommitted) table.legend.push_back(cellLegend("known committed", Dash::solid));
-    if (hasPending) {
-        LegendItem pending = cellLegend("not known", Dash::dashed);
-        pending.icon = [dashed = pending.icon](Mark& mark) {
-            dashed(mark);
-            mark.get("cell").style.fill = Ink::panel;
-        };
-        table.legend.push_back(std::move(pending));
-    }
+    if (hasPending) table.legend.push_back(cellLegend("not known", Dash::dashed));
     return table;
 }
 
