@@ -200,23 +200,31 @@ TEST(RaftFigure, DrawsCutsOneWayAndBothAndTheSidesOfAPartition) {
     EXPECT_NE(part(mark(figure, "partition/1"), "line"), nullptr);
 }
 
-TEST(RaftFigure, InAStillFigureTheSidesOfAPartitionCountOnlyVoters) {
+TEST(RaftFigure, InAStillFigureACountNeedsAMajorityOfTheVoters) {
     const figures::View still{.panels = {"cluster:still"}};
-    const std::string start = "topic raft\nservers 5\nnoop on\ntimeout S1\nsettle\n";
-    const std::string partition = "partition S1 S2 | S3 S4 S5\n";
-    const testing::ScriptedPicture removed(start + "remove S5\nsettle\n" + partition, still);
-    EXPECT_EQ(words(removed.mark("side/B"), "title"), "2 of 4 voters");
-    const testing::ScriptedPicture changing(start + partition + "remove S5\nsettle\n", still);
-    EXPECT_EQ(part(changing.mark("side/B"), "title"), nullptr);
+    const std::string start = "topic raft\nservers 4\nnoop on\ntimeout S1\nsettle\n";
+    const testing::ScriptedPicture whole(start + "timeout S2\n", still);
+    EXPECT_EQ(words(whole.mark("server/S2/label"), "words"), "1 vote, needs 3");
+    const testing::ScriptedPicture removed(start + "remove S4\nsettle\ntimeout S2\n", still);
+    EXPECT_EQ(words(removed.mark("server/S2/label"), "words"), "1 vote, needs 2");
+    const testing::ScriptedPicture minority(
+        start + "partition S1 S2 | S3 S4\nrequest S1 x=3\nsettle\n", still);
+    EXPECT_EQ(words(minority.mark("server/S1/label"), "words"), "2 copies, needs 3");
 }
 
 // In a low picture too.
-TEST(RaftFigure, TheOutlinesOfTwoSidesDoNotCross) {
-    const Figure figure =
-        testing::ScriptedPicture("topic raft\npartition S1 S2 | S3 S4 S5",
-                                 {.size = {624, 400}, .panels = {"cluster:still"}})
-            .figure;
-    EXPECT_FALSE(overlap(boundsOf(mark(figure, "side/A")), boundsOf(mark(figure, "side/B"))));
+TEST(RaftFigure, InAStillFigureAPartitionIsALineThatMovesNoServer) {
+    const figures::View still{.size = {624, 400}, .panels = {"cluster:still"}};
+    const testing::ScriptedPicture whole("topic raft", still);
+    const testing::ScriptedPicture cut("topic raft\npartition S1 S2 | S3 S4 S5", still);
+    for (const char* server : {"server/S1", "server/S2", "server/S3", "server/S4", "server/S5"})
+        EXPECT_EQ(cut.mark(server).place, whole.mark(server).place) << server;
+    EXPECT_NE(part(cut.mark("partition/1"), "line"), nullptr);
+    EXPECT_EQ(part(cut.mark("side/A"), "box"), nullptr);
+    EXPECT_EQ(drawing::findMark(cut.figure, "side-of/S1"), nullptr);
+    const testing::ScriptedPicture mixed("topic raft\npartition S1 S3 | S2 S4 S5", still);
+    EXPECT_EQ(words(mixed.mark("side-of/S3"), "letter"), "A");
+    EXPECT_EQ(words(mixed.mark("side-of/S4"), "letter"), "B");
 }
 
 TEST(RaftFigure, ASentenceOfTheCaptionTakesTwoLinesWhereItHasTo) {

@@ -62,10 +62,16 @@ public:
         for (std::size_t i = 0; i < graph_.groups.size(); ++i)
             addGroupTitle(figure_.marks[firstBox + i], graph_.groups[i]);
         if (!graph_.isFrame) {
-            addBorders();
+            if (graph_.borders && !graph_.borders->empty()) {
+                addPartitionLine(figure_, *graph_.borders);
+                addSides();
+                addBorderName(*graph_.borders);
+            }
             addLatencies(traffic.latencies);
             return addGraphTraffic(figure_, graph_, std::move(traffic), clear_);
         }
+        if (graph_.groups.empty() && graph_.borders && !graph_.borders->empty())
+            return addArrowsAndBorders(std::move(traffic), *graph_.borders);
         // Still labels have no plate, so a partition's line would strike them through.
         KeepClear withDividers = clear_;
         const std::size_t firstArrow = figure_.marks.size();
@@ -214,27 +220,45 @@ private:
         }
     }
 
-    void addBorders() {
-        if (!graph_.borders || graph_.borders->empty()) return;
-        addPartitionLine(figure_, *graph_.borders);
+    // The line comes after the arrows, so that it can leave gaps for their labels.
+    void addArrowsAndBorders(GraphTraffic traffic, const std::vector<Polyline>& borders) {
+        addSides();
+        const std::size_t firstArrow = figure_.marks.size();
+        if (!graph_.isBlank) addGraphArrows(figure_, graph_, std::move(traffic), clear_);
+        for (std::size_t i = firstArrow; i < figure_.marks.size(); ++i)
+            keepClearOf(figure_.marks[i]);
+        addPartitionLine(figure_, borders);
+        addBorderName(borders);
+    }
+
+    std::vector<const NodeGraph::Node*> nodesOnSides() const {
         std::vector<const NodeGraph::Node*> nodes;
+        for (const NodeGraph::Node& node : graph_.nodes)
+            if (!node.isShared) nodes.push_back(&node);
+        return nodes;
+    }
+
+    void addSides() {
+        const std::vector<const NodeGraph::Node*> nodes = nodesOnSides();
         std::vector<SideMember> members;
-        for (const NodeGraph::Node& node : graph_.nodes) {
-            if (node.isShared) continue;
-            nodes.push_back(&node);
-            members.push_back({node.label, node.machine.group, node.center});
-        }
+        members.reserve(nodes.size());
+        for (const NodeGraph::Node* node : nodes)
+            members.push_back({node->label, node->machine.group, node->center});
         const std::vector<std::size_t> sides = addSideMarks(figure_, members);
         if (nodes.size() <= maxLetteredNodes && areGroupsInterleaved(graph_)) {
             for (std::size_t i = 0; i < nodes.size(); ++i)
                 addLetter(*nodes[i], sides[i]);
         }
-        // The name goes on the line, above or below the messages, and away from a callout at the
-        // side.
+    }
+
+    // The name goes on the line, above or below the messages, and away from a callout at the side.
+    void addBorderName(const std::vector<Polyline>& borders) {
+        const std::vector<const NodeGraph::Node*> nodes = nodesOnSides();
         std::vector<Point> spots;
-        for (const Polyline& line : *graph_.borders)
+        for (const Polyline& line : borders)
             spots.insert(spots.end(), line.begin(), line.end());
-        if (nodes.size() > 2) std::erase_if(spots, [&](Point at) { return isOnRoute(at, nodes); });
+        if (nodes.size() > 2 && !graph_.isFrame)
+            std::erase_if(spots, [&](Point at) { return isOnRoute(at, nodes); });
         const auto rank = [middle = graph_.area.center()](Point spot) {
             return std::round(std::abs(spot.x - middle.x) - std::abs(spot.y - middle.y));
         };
@@ -427,19 +451,6 @@ void addSideBox(Figure& figure, std::size_t index, const Rect& box,
         addMark(figure, {"side", letter}, Role::decoration, Layer::backdrop, {},
                 fmt::format("Side {} of the partition: {}.", letter, text::join(members, " ")));
     mark.add("box", Box{box, 12}, outlined(Ink::panel, Ink::line, 1.2));
-}
-
-void addZigzag(Mark& mark, Point from, Point to) {
-    constexpr double pitch = 11;
-    const Point along = unit(to - from);
-    const int count = std::max(2, static_cast<int>(distance(from, to) / pitch));
-    Path path;
-    path.moveTo(from);
-    for (int i = 1; i < count; ++i) {
-        path.lineTo(between(from, to, static_cast<double>(i) / count) +
-                    Point{along.y, -along.x} * (i % 2 == 0 ? 4 : -4));
-    }
-    mark.add("line", path.lineTo(to), stroked(Ink::muted, 1.6));
 }
 
 void addCutIcon(Mark& mark) {

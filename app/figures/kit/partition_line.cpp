@@ -284,6 +284,19 @@ void addPartitionLine(Figure& figure, const std::vector<Polyline>& lines) {
     interruptAtText(mark, text);
 }
 
+void addZigzag(Mark& mark, Point from, Point to) {
+    constexpr double pitch = 11;
+    const Point along = unit(to - from);
+    const int count = std::max(2, static_cast<int>(distance(from, to) / pitch));
+    Path path;
+    path.moveTo(from);
+    for (int i = 1; i < count; ++i) {
+        path.lineTo(between(from, to, static_cast<double>(i) / count) +
+                    Point{along.y, -along.x} * (i % 2 == 0 ? 4 : -4));
+    }
+    mark.add("line", path.lineTo(to), stroked(Ink::muted, 1.6));
+}
+
 void addPartitionLabel(Figure& figure, Point center) {
     addPill(addMark(figure, "partition", Role::note, Layer::labels, center,
                     "No messages cross the network partition."),

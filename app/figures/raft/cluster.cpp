@@ -57,26 +57,6 @@ void addRemark(ServerGraph::Server& node, const std::string& words, std::string_
     if (!words.empty()) node.remarks.push_back(revealing(fact, words.substr(separator.size())));
 }
 
-// A frame's title for each side of a partition shows whether it has a majority, so it counts only
-// voters. While two configurations are in use, no single count can show that.
-void countVoters(NodeGraph& graph, const protocol::World& world) {
-    const auto newest = std::max_element(world.servers.begin(), world.servers.end(),
-                                         [](const auto& a, const auto& b) {
-                                             return std::pair(a.log.lastTerm(), a.log.lastIndex()) <
-                                                    std::pair(b.log.lastTerm(), b.log.lastIndex());
-                                         });
-    const ServerSet voters = newest->configuration.voters();
-    bool isSettled = true;
-    for (const ServerId id : voters) {
-        const protocol::Configuration& known = world.server(id).configuration;
-        if (known.joint() || known.voters() != voters) isSettled = false;
-    }
-    for (NodeGraph::Node& node : graph.nodes) {
-        node.isCounted = isSettled && voters.contains(node.server);
-        if (!node.isCounted) graph.countedNoun = "voter";
-    }
-}
-
 // An entry keeps the color of its command wherever it goes, and x=1, x=2 and x=3 all differ.
 ValueChip chipOf(const protocol::World& world, const protocol::Entry& entry,
                  protocol::Index index) {
@@ -283,7 +263,6 @@ ServerGraph describeCluster(const Moment& moment, const Scene& scene, const Scen
         cluster.servers.push_back(describeServer(scene, server));
     for (const protocol::Server& server : logs.after.servers)
         addEntries(cluster.servers[server.id.index], logs, server);
-    countVoters(cluster.graph, scene.after);
     cluster.commitFact = commitFact;
     cluster.roleFact = roleFact;
     cluster.style = [&now = scene.after](const AnyWorld& world, const MessageView& view,
