@@ -29,8 +29,11 @@ void addPlain(std::vector<Block>& blocks, Block::Kind kind, const std::string& t
     blocks.push_back({kind, {std::move(node)}});
 }
 
-std::string rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key) {
-    return text::join(lesson::rightWords(ask, key), ", ");
+std::string rightAnswer(const Stop& stop, const lesson::AnswerKey& key) {
+    std::vector<std::string> words = lesson::rightWords(*stop.ask, key);
+    for (std::string& name : words)
+        if (stop.ask->kind == AskKind::click && stop.run) name = stop.run->setup().label(name);
+    return text::join(words, ", ");
 }
 
 // Without a key, the choices are still open. Typed and clicked answers have none to show.
@@ -38,7 +41,7 @@ void addChoices(std::vector<Block>& blocks, const Stop& stop, const lesson::Answ
     using enum Block::Kind;
     const lesson::Ask& ask = *stop.ask;
     if (ask.kind == AskKind::click || ask.kind == AskKind::number) {
-        if (key) addPlain(blocks, answer, rightAnswer(ask, *key));
+        if (key) addPlain(blocks, answer, rightAnswer(stop, *key));
         return;
     }
     const bool isSorted = key && ask.kind == AskKind::order;
@@ -132,7 +135,7 @@ Slide slideOf(const Stop& stop) {
         slide.blocks.push_back({Block::Kind::text, {node}});
     slide.title = lesson::headlineOf(stop);
     slide.caption = stop.ask && stop.key && !stop.key->sheet
-                        ? "Answer: " + rightAnswer(*stop.ask, *stop.key)
+                        ? "Answer: " + rightAnswer(stop, *stop.key)
                         : slide.title;
     slide.notes = lesson::plainText(stop.notes);
     return slide;

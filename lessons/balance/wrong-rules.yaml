@@ -30,18 +30,18 @@ rules:
         each: size(where(r, first(r7, count), r = item.number))
       - for: balance/balancer/round-robin
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
         each: item.options[where(i, order, state.Open_requests[i] = min(state.Open_requests))[1]]
       - for: [balance/balancer/skip-down, balance/balancer/panic]
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
-          panics: state.Status[position("a b c", correct.to)] = "down"
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
+          panics: state.Status[position("A B C", correct.to)] = "down"
           pool: where(i, order, panics or state.Status[i] = "up")
           loads: each(i, pool, state.Open_requests[i])
         each: item.options[pool[position(loads, min(loads))]]
       - for: balance/balancer/fail-timeout
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
           pool: where(i, order, state.Failures[i] = 0 or state.Since_failure[i][1] > state.Fail_timeout[1])
           loads: each(i, pool, state.Open_requests[i])
         each: item.options[pool[position(loads, min(loads))]]
@@ -51,8 +51,11 @@ rules:
         servers a b c
         policy round-robin
         given a active=3
+        label a A
+        label b B
+        label c C
       panels: [servers]
-      before: Server a has three open requests, and the others are idle. By your rule, the next four requests avoid it.
+      before: Server A has three open requests, and the others are idle. By your rule, the next four requests avoid it.
       title: The busy server still gets its turns
       run: |
         request
@@ -63,7 +66,7 @@ rules:
         expect active.a = 5 and active.b = 1 and active.c = 1
       highlight: [requests/a]
       after: >-
-        Server a gets two of the four, so it has five open requests while the others have one each. To avoid a busy
+        Server A gets two of the four, so it has five open requests while the others have one each. To avoid a busy
         server, you need an algorithm such as least connections.
 
   - id: balance/rotation/equal-load
@@ -81,6 +84,8 @@ rules:
         topic balance
         servers a b
         policy round-robin
+        label a A
+        label b B
       panels: [servers]
       before: >-
         Every other request is a slow report, and the rest finish at once. By your rule, both servers stay equally busy.
@@ -99,7 +104,7 @@ rules:
         expect active.a = 3 and active.b = 0
       highlight: [requests/a]
       after: >-
-        Each server received three requests. But server a is still working on three reports, while server b is idle.
+        Each server received three requests. But server A is still working on three reports, while server B is idle.
 
   - id: balance/rotation/no-queueing
     habit: left out the time that requests wait in a queue
@@ -115,10 +120,12 @@ rules:
         policy round-robin
         service 100 ms
         given a slow=4
+        label a A
+        label b B
       setup: burst 6
       panels: [servers]
       before: >-
-        Each server has three requests. A request takes 400 ms on server a and 100 ms on server b, so by your rule,
+        Each server has three requests. A request takes 400 ms on server A and 100 ms on server B, so by your rule,
         all six are done after 400 ms.
       title: Two requests are still open
       run: |
@@ -126,7 +133,7 @@ rules:
         expect time = 400
         expect active.a = 2 and active.b = 0
       highlight: [requests/a]
-      after: After 400 ms, server a has finished only its first request. It needs 3 × 400 = 1,200 ms for all three.
+      after: After 400 ms, server A has finished only its first request. It needs 3 × 400 = 1,200 ms for all three.
 
   - id: balance/weighted-picks/own-weight
     habit: subtracted the chosen server's own weight
@@ -144,9 +151,12 @@ rules:
         servers a:3 b:3 c:1
         policy smooth-weighted-round-robin
         flaw own-weight on
+        label a A
+        label b B
+        label c C
       panels: [servers]
-      before: This load balancer follows your rule. With weights 3, 3 and 1, server c should get one request in seven.
-      title: Server c starves
+      before: This load balancer follows your rule. With weights 3, 3 and 1, server C should get one request in seven.
+      title: Server C starves
       run: |
         request
         request
@@ -158,7 +168,7 @@ rules:
         expect picks.c = 0 and current.c = 7 and current.a > 7 and current.b > 7
       highlight: [score/c]
       after: >-
-        Server c gets nothing. No score ever falls, and the other two grow faster than server c's, so it never catches
+        Server C gets nothing. No score ever falls, and the other two grow faster than server C's, so it never catches
         up.
 
   - id: balance/weighted-picks/resets-winner
@@ -192,8 +202,10 @@ rules:
         topic balance
         servers a:3 b:2
         policy smooth-weighted-round-robin
+        label a A
+        label b B
       panels: [servers]
-      before: Servers a and b have weights 3 and 2. By your rule, they would alternate forever and get equal shares.
+      before: Servers A and B have weights 3 and 2. By your rule, they would alternate forever and get equal shares.
       title: The remainder earns an extra turn
       run: |
         request
@@ -204,7 +216,7 @@ rules:
         request
         expect picks = a b a b a a
       after: >-
-        Server a gets both request 5 and request 6. The scores remember how far each server is from its share, and
+        Server A gets both request 5 and request 6. The scores remember how far each server is from its share, and
         resetting them would erase that record.
 
   - id: balance/weighted-picks/turns-in-a-row
@@ -245,8 +257,10 @@ rules:
         topic balance
         servers a:3 b:2
         policy smooth-weighted-round-robin
+        label a A
+        label b B
       panels: [servers]
-      before: Servers a and b have weights 3 and 2. By your rule, five requests go to a, a, a, b and b.
+      before: Servers A and B have weights 3 and 2. By your rule, five requests go to A, A, A, B and B.
       title: The turns are interleaved
       run: |
         request
@@ -256,7 +270,7 @@ rules:
         request
         expect picks = a b a b a
       after: >-
-        The requests go to a, b, a, b and a. The shares are the same, but neither server gets its share in one burst.
+        The requests go to A, B, A, B and A. The shares are the same, but neither server gets its share in one burst.
 
   - id: balance/weighted-picks/one-turn-each
     habit: gave each server one turn, whatever its weight
@@ -273,7 +287,7 @@ rules:
           previous[item.number - 4] + w[item.row - 1] - if(p[item.column - 1] = item.row - 1, sum(w), 0))
       - for: balance/balancer/weighted
         items:
-          to: item.options[position("a b c", state.Last_pick) mod 3 + 1]
+          to: item.options[position("A B C", state.Last_pick) mod 3 + 1]
           turns: 0
       - for: [balance/balancer/smooth, balance/balancer/smooth-tie]
         items:
@@ -285,9 +299,11 @@ rules:
         policy weighted-round-robin
         service 300 ms
         given a speed=3
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        Server a has weight 3 because it is three times as fast as server b. We will route eight requests by your rule.
+        Server A has weight 3 because it is three times as fast as server B. We will route eight requests by your rule.
       title: The slower server falls behind
       run: |
         decide request to=a turns=0
@@ -302,7 +318,7 @@ rules:
         expect active.a = 0 and active.b = 3
       highlight: [requests/b]
       after: >-
-        Server a is already idle while server b has three requests left. The weights call for a split of six to two,
+        Server A is already idle while server B has three requests left. The weights call for a split of six to two,
         which would take both servers the same time.
 
   - id: balance/weighted-picks/heaviest-wins
@@ -333,7 +349,7 @@ rules:
           - balance/balancer/smooth-tie
           - balance/balancer/weighted
           - balance/balancer/weighted-least
-        when: state.Weight[position("a b c", correct.to)] < max(state.Weight)
+        when: state.Weight[position("A B C", correct.to)] < max(state.Weight)
         items:
           to: item.options[position(state.Weight, max(state.Weight))]
           turns: max(state.Weight) - 1
@@ -342,9 +358,11 @@ rules:
         topic balance
         servers a:3 b:2
         policy weighted-round-robin
+        label a A
+        label b B
       panels: [servers]
-      before: Servers a and b have weights 3 and 2. We will route five requests by your rule.
-      title: Server b starves
+      before: Servers A and B have weights 3 and 2. We will route five requests by your rule.
+      title: Server B starves
       run: |
         decide request to=a
         decide request to=a
@@ -354,7 +372,7 @@ rules:
         expect active.a = 5 and active.b = 0
       highlight: [b]
       after: >-
-        Server b should have received two requests, but it gets none. Server a does all the work, and 40% of the
+        Server B should have received two requests, but it gets none. Server A does all the work, and 40% of the
         capacity goes unused.
 
   - id: balance/weighted-picks/compares-first
@@ -404,8 +422,10 @@ rules:
         policy smooth-weighted-round-robin
         given a current=-1
         given b current=1
+        label a A
+        label b B
       panels: [servers]
-      before: Server a's score is −1 and server b's is 1. By your rule, server b is next.
+      before: Server A's score is −1 and server B's is 1. By your rule, server B is next.
       title: The weights change the winner
       run: |
         request
@@ -413,7 +433,7 @@ rules:
         expect current.a = -2 and current.b = 2
       highlight: [requests/a]
       after: >-
-        The load balancer compares −1 + 5 = 4 with 1 + 1 = 2, and picks server a. Subtracting the total weight, 6,
+        The load balancer compares −1 + 5 = 4 with 1 + 1 = 2, and picks server A. Subtracting the total weight, 6,
         then leaves that server at −2.
 
   - id: balance/least-busy/takes-turns
@@ -426,12 +446,12 @@ rules:
       - for: next-six-picks
         header: policy round-robin
       - for: [balance/balancer/least, balance/balancer/least-tie, balance/balancer/slow-start]
-        each: item.options[position("a b c", state.Last_pick) mod 3 + 1]
+        each: item.options[position("A B C", state.Last_pick) mod 3 + 1]
       - for: weighted-open
         each: open[item.number] + floor((total + 3 - item.number) / 3)
       - for: balance/balancer/draining
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
         each: item.options[where(i, order, state.Status[i] = "up")[1]]
     refutation:
       scenario: |
@@ -439,9 +459,11 @@ rules:
         servers a b
         policy round-robin
         given a active=3
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        Server a has three open requests, and server b has none. We will route three more by your rule, which is round
+        Server A has three open requests, and server B has none. We will route three more by your rule, which is round
         robin.
       title: The busy server gets busier
       run: |
@@ -451,8 +473,8 @@ rules:
         expect active.a = 5 and active.b = 1
       highlight: [requests/a]
       after: >-
-        Server a now has five open requests, and server b has one. Least connections would have sent all three to
-        server b, leaving three on each.
+        Server A now has five open requests, and server B has one. Least connections would have sent all three to
+        server B, leaving three on each.
 
   - id: balance/least-busy/frozen-counts
     habit: did not update the counts after each pick
@@ -479,9 +501,12 @@ rules:
         flaw stale-counts on
         given a active=1
         given c active=1
+        label a A
+        label b B
+        label c C
       setup: refresh
       panels: [servers]
-      before: This load balancer follows your rule. It reads the counts once, while server b is the least busy.
+      before: This load balancer follows your rule. It reads the counts once, while server B is the least busy.
       title: Every request goes to one server
       run: |
         request
@@ -491,7 +516,7 @@ rules:
         expect active.a = 1 and active.b = 4 and active.c = 1
       highlight: [requests/b]
       after: >-
-        Server b gets all four requests, even after it has become the busiest. With current counts, every server would
+        Server B gets all four requests, even after it has become the busiest. With current counts, every server would
         end up with two.
 
   - id: balance/least-busy/counts-finished
@@ -520,6 +545,8 @@ rules:
         topic balance
         servers a b
         policy least-connections
+        label a A
+        label b B
       setup: |
         burst 5
         finish 1
@@ -528,7 +555,7 @@ rules:
         expect picks.a = 3 and active.a = 0 and active.b = 2
       panels: [servers]
       before: >-
-        Server a has received three requests and finished them all. Server b has received only two, so your rule picks
+        Server A has received three requests and finished them all. Server B has received only two, so your rule picks
         it next.
       title: The idle server gets the request
       run: |
@@ -536,7 +563,7 @@ rules:
         expect active.a = 1 and active.b = 2
       highlight: [score/a]
       after: >-
-        The load balancer compares 0 open requests with 2, and picks server a. Counting finished requests would penalize
+        The load balancer compares 0 open requests with 2, and picks server A. Counting finished requests would penalize
         a server for being fast.
 
   - id: balance/least-busy/ignores-weights
@@ -551,7 +578,7 @@ rules:
         each: item.options[position(state.Open_requests, min(state.Open_requests))]
       - for: balance/balancer/slow-start
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
         each: item.options[where(i, order, state.Open_requests[i] = min(state.Open_requests))[1]]
     refutation:
       scenario: |
@@ -560,12 +587,14 @@ rules:
         policy weighted-least-connections
         service 400 ms
         given a speed=4
+        label a A
+        label b B
       setup: |
         burst 4
         expect active.a = 3 and active.b = 1
       panels: [servers]
       before: >-
-        Server a has weight 4 because it is four times as fast. Server b has fewer open requests, so your rule sends it
+        Server A has weight 4 because it is four times as fast. Server B has fewer open requests, so your rule sends it
         the next two.
       title: Requests wait at the slower server
       run: |
@@ -575,7 +604,7 @@ rules:
         expect active.a = 0 and active.b = 3
       highlight: [requests/b]
       after: >-
-        Server a is idle before server b has finished a single request. Server a had the lighter load all along,
+        Server A is idle before server B has finished a single request. Server A had the lighter load all along,
         because 3/4 is less than 1/1.
 
   - id: balance/least-busy/first-wins-ties
@@ -596,9 +625,12 @@ rules:
         topic balance
         servers a b c
         policy least-connections
+        label a A
+        label b B
+        label c C
       panels: [servers]
       before: >-
-        Each request finishes before the next one arrives, so all three servers are always tied. By your rule, server a
+        Each request finishes before the next one arrives, so all three servers are always tied. By your rule, server A
         gets every request.
       title: Tied servers take turns
       run: |
@@ -609,7 +641,7 @@ rules:
         request
         expect picks = a b c
       after: >-
-        The requests go to servers a, b and c. If the first server won every tie, it would do all the work whenever
+        The requests go to servers A, B and C. If the first server won every tie, it would do all the work whenever
         traffic is light.
 
   - id: balance/sampling/fresh-counts
@@ -629,6 +661,9 @@ rules:
         flaw stale-counts on
         given a active=1
         given b active=1
+        label a A
+        label b B
+        label c C
       setup: refresh
       panels: [servers]
       before: >-
@@ -641,7 +676,7 @@ rules:
         request
         expect active.a = 1 and active.b = 1 and active.c = 4
       highlight: [requests/c]
-      after: Server c gets all four, because the report still says that it is idle. This is herd behavior.
+      after: Server C gets all four, because the report still says that it is idle. This is herd behavior.
 
   - id: balance/sampling/best-of-all
     habit: compared all the servers, not just the sampled two
@@ -651,13 +686,13 @@ rules:
       - for: two-choices-share
         answer: if(busier = n - 1, total, 0)
       - for: balance/balancer/two-choices
-        when: state.Open_requests[position("a b c", correct.to)] > min(state.Open_requests)
+        when: state.Open_requests[position("A B C", correct.to)] > min(state.Open_requests)
         each: item.options[position(state.Open_requests, min(state.Open_requests))]
       - for: balance/balancer/ewma
         let:
           costs: each(i, 1..3, state.Latency__ms_[i] * (state.Open_requests[i] + 1))
         each: >-
-          if(costs[position("a b c", correct.to)] = min(costs), correct.to, item.options[position(costs, min(costs))])
+          if(costs[position("A B C", correct.to)] = min(costs), correct.to, item.options[position(costs, min(costs))])
     refutation:
       scenario: |
         topic balance
@@ -666,15 +701,18 @@ rules:
         policy two-choices
         given a active=2
         given b active=4
+        label a A
+        label b B
+        label c C
       panels: [servers]
-      before: Server c is the only idle server. By your rule, it is certain to get the next request.
+      before: Server C is the only idle server. By your rule, it is certain to get the next request.
       title: The idle server is not sampled
       run: |
         request
         expect active.a = 3 and active.c = 0
       highlight: [score/a]
       after: >-
-        The load balancer samples servers a and b, and picks a. Because the least busy server is not always sampled,
+        The load balancer samples servers A and B, and picks A. Because the least busy server is not always sampled,
         it cannot attract every request when the counts are stale.
 
   - id: balance/sampling/just-random
@@ -692,8 +730,11 @@ rules:
         servers a b c
         policy two-choices
         given a active=5
+        label a A
+        label b B
+        label c C
       panels: [servers]
-      before: Server a has five open requests, and the others are idle. By your rule, it gets about two of the next six.
+      before: Server A has five open requests, and the others are idle. By your rule, it gets about two of the next six.
       title: The busiest server gets nothing
       run: |
         request
@@ -705,7 +746,7 @@ rules:
         expect active.a = 5
       highlight: [requests/a]
       after: >-
-        All six requests go to servers b and c. Whenever server a is sampled, it loses to the other server in the pair.
+        All six requests go to servers B and C. Whenever server A is sampled, it loses to the other server in the pair.
 
   - id: balance/sampling/sampled-is-picked
     habit: gave a server every request for which it was sampled
@@ -721,9 +762,11 @@ rules:
         servers a b
         policy two-choices
         given a active=4
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        With only two servers, both are in every sample. By your rule, server a gets each of the next three requests.
+        With only two servers, both are in every sample. By your rule, server A gets each of the next three requests.
       title: Sampled three times, but never picked
       run: |
         request
@@ -731,7 +774,7 @@ rules:
         request
         expect active.a = 4 and active.b = 3
       highlight: [requests/b]
-      after: Server a loses all three comparisons because it has more open requests. Each request goes only to server b.
+      after: Server A loses all three comparisons because it has more open requests. Each request goes only to server B.
 
   - id: balance/tail-latency/mean-is-typical
     habit: used the mean as the median latency
@@ -809,6 +852,10 @@ rules:
         policy random
         service 50 ms
         given a slow=10
+        label a A
+        label b B
+        label c C
+        label d D
       panels: [servers]
       before: >-
         One of four servers is slow, and a page sends three requests at random. By your rule, only 25% of page loads are
@@ -823,7 +870,7 @@ rules:
         expect active.a = 1
       highlight: [requests/a]
       after: >-
-        The first two requests avoid server a, but the page still has to wait for the third. All three avoid it with
+        The first two requests avoid server A, but the page still has to wait for the third. All three avoid it with
         probability (3/4)³, or about 42%, so 58% of page loads are slow.
 
   - id: balance/tail-latency/adds-probabilities
@@ -842,6 +889,8 @@ rules:
         service 50 ms
         workers 2
         given a slow=10
+        label a A
+        label b B
       panels: [servers]
       before: >-
         One of two servers is slow, and a page sends two requests at random. By your rule, 50% + 50% = 100% of page
@@ -900,17 +949,20 @@ rules:
         policy round-robin
         service 50 ms
         given a slow=10
+        label a A
+        label b B
+        label c C
       setup: |
         burst 3
       panels: [servers]
       before: >-
-        A page has sent one request to each server, and only server a is slow. By your rule, the page loads quickly.
+        A page has sent one request to each server, and only server A is slow. By your rule, the page loads quickly.
       title: The page is still waiting
       run: |
         run until finished = 2
         expect time = 50 and active.a = 1
       highlight: [requests/a]
-      after: Servers b and c respond after 50 ms. The page cannot finish loading until server a responds too.
+      after: Servers B and C respond after 50 ms. The page cannot finish loading until server A responds too.
 
   - id: balance/ewma-cost/latency-only
     habit: picked the faster server, however busy it was
@@ -921,7 +973,7 @@ rules:
         each: concat("S", x)
       - also: balance/balancer/ewma
         let:
-          pair: each(s, split(input.Sampled, ", "), position("a b c", s))
+          pair: each(s, split(input.Sampled, ", "), position("A B C", s))
           costs: each(i, pair, state.Latency__ms_[i])
         each: if(costs[1] = costs[2], correct.to, item.options[pair[position(costs, min(costs))]])
     refutation:
@@ -931,17 +983,19 @@ rules:
         policy ewma
         given a latency=20ms active=3
         given b latency=50ms
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        Server a averages 20 ms but has three open requests. Server b averages 50 ms and is idle. Your rule picks server
-        a.
+        Server A averages 20 ms but has three open requests. Server B averages 50 ms and is idle. Your rule picks server
+        A.
       title: The slower server has the lower cost
       run: |
         request
         expect active.a = 3 and active.b = 1
       highlight: [score/b]
       after: >-
-        Behind three others, the request would take about 20 × 4 = 80 ms on server a. It goes to server b, where it
+        Behind three others, the request would take about 20 × 4 = 80 ms on server A. It goes to server B, where it
         should take only 50 ms.
 
   - id: balance/ewma-cost/count-only
@@ -954,7 +1008,7 @@ rules:
         header: policy least-connections
       - for: balance/balancer/ewma
         let:
-          pair: each(s, split(input.Sampled, ", "), position("a b c", s))
+          pair: each(s, split(input.Sampled, ", "), position("A B C", s))
           costs: each(i, pair, state.Open_requests[i])
         each: if(costs[1] = costs[2], correct.to, item.options[pair[position(costs, min(costs))]])
     refutation:
@@ -964,9 +1018,11 @@ rules:
         policy ewma
         given a latency=20ms active=3
         given b latency=100ms active=1
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        Server a averages 20 ms and has three open requests. Server b averages 100 ms and has only one, so your rule
+        Server A averages 20 ms and has three open requests. Server B averages 100 ms and has only one, so your rule
         picks it.
       title: The busier server has the lower cost
       run: |
@@ -974,7 +1030,7 @@ rules:
         expect active.a = 4 and active.b = 1
       highlight: [score/a]
       after: >-
-        The request would take about 100 × 2 = 200 ms on server b. It goes to server a, where it should take only
+        The request would take about 100 × 2 = 200 ms on server B. It goes to server A, where it should take only
         20 × 4 = 80 ms.
 
   - id: balance/ewma-cost/no-plus-one
@@ -993,9 +1049,11 @@ rules:
         policy ewma
         given a latency=20ms active=1
         given b latency=500ms
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        Server a averages 20 ms and has one open request. Server b averages 500 ms, but it is idle, so your rule gives
+        Server A averages 20 ms and has one open request. Server B averages 500 ms, but it is idle, so your rule gives
         it a cost of 0.
       title: An idle server still has a cost
       run: |
@@ -1003,7 +1061,7 @@ rules:
         expect active.a = 2 and active.b = 0
       highlight: [score/a]
       after: >-
-        Even with no queue, the request would take about 500 ms on server b. It goes to server a, whose cost is only
+        Even with no queue, the request would take about 500 ms on server B. It goes to server A, whose cost is only
         20 × 2 = 40 ms.
 
   - id: balance/passive-checks/knows-at-once
@@ -1024,9 +1082,11 @@ rules:
         servers a b
         policy round-robin
         max-fails 2
+        label a A
+        label b B
       setup: crash b
       panels: [servers]
-      before: Server b has crashed, and the failure limit is 2. By your rule, the next four requests all go to server a.
+      before: Server B has crashed, and the failure limit is 2. By your rule, the next four requests all go to server A.
       title: Two requests fail first
       run: |
         request
@@ -1036,7 +1096,7 @@ rules:
         expect picks = a b a b
         expect failed = 2 and health.b = failed
       highlight: [b]
-      after: Requests 2 and 4 go to the crashed server, and their clients get errors. Only then is server b marked down.
+      after: Requests 2 and 4 go to the crashed server, and their clients get errors. Only then is server B marked down.
 
   - id: balance/passive-checks/any-failure
     habit: took a server out before it reached the failure limit
@@ -1059,6 +1119,8 @@ rules:
         servers a b
         policy round-robin
         max-fails 3
+        label a A
+        label b B
       setup: burst 2
       panels: [servers]
       before: >-
@@ -1081,7 +1143,7 @@ rules:
     answers:
       - for: balance/balancer/fail-timeout
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
         each: item.options[where(i, order, state.Failures[i] = 0)[1]]
       - for: balance/balancer/ejection-ends
         each: ("down")
@@ -1092,9 +1154,11 @@ rules:
         policy round-robin
         fail-timeout 10 s
         given b state=failed
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        Server b has just been marked down, but it already works again. We will wait until its 10 s fail timeout has
+        Server B has just been marked down, but it already works again. We will wait until its 10 s fail timeout has
         passed, and then follow your rule.
       title: A working server is never used again
       run: |
@@ -1106,7 +1170,7 @@ rules:
         expect active.a = 4 and active.b = 0 and state.b = well
       highlight: [b]
       after: >-
-        Server a carries the whole load while server b sits idle. Without active checks, sending server b a request is
+        Server A carries the whole load while server B sits idle. Without active checks, sending server B a request is
         the only way to learn that it has recovered.
 
   - id: balance/passive-checks/always-retries
@@ -1119,8 +1183,8 @@ rules:
       - for: [balance/balancer/passive-count, balance/balancer/retry-limit]
         when: correct.to = "none"
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
-          tried: each(s, split(input.Servers_tried, ", "), position("a b c", s))
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
+          tried: each(s, split(input.Servers_tried, ", "), position("A B C", s))
         items:
           to: item.options[flatten(without(order, tried), order)[1]]
     refutation:
@@ -1130,6 +1194,9 @@ rules:
         policy round-robin
         max-fails 1
         next-server on
+        label a A
+        label b B
+        label c C
       setup: request
       panels: [servers]
       before: >-
@@ -1144,7 +1211,7 @@ rules:
         expect count(health.* = failed) = 3 and rejected = 1
       after: >-
         Request 1 gets all three servers marked down, so request 2 is rejected. A limit of two attempts would have
-        spared server c.
+        spared server C.
 
   - id: balance/passive-checks/retries-same-server
     habit: retried a request on the server that had just failed it
@@ -1170,19 +1237,21 @@ rules:
         max-fails 0
         next-server on
         next-tries 2
+        label a A
+        label b B
       setup: |
         request
       panels: [servers]
       before: >-
-        Server a is about to crash while handling request 1, which has one attempt left. By your rule, that attempt also
-        goes to server a.
+        Server A is about to crash while handling request 1, which has one attempt left. By your rule, that attempt also
+        goes to server A.
       title: Another server handles the retry
       run: |
         crash a
         expect retried = 1 and active.b = 1 and failed = 0
       highlight: [requests/b]
       after: >-
-        The load balancer retries on server b, so the client sees no error. Server a is still down, so a second attempt
+        The load balancer retries on server B, so the client sees no error. Server A is still down, so a second attempt
         there could only fail.
 
   - id: balance/passive-checks/exceed-limit
@@ -1200,13 +1269,15 @@ rules:
       - for: balance/balancer/eject
         each: ("no")
       - also: balance/balancer/fail-timeout
-        each: item.options[position("a b c", state.Last_pick) mod 3 + 1]
+        each: item.options[position("A B C", state.Last_pick) mod 3 + 1]
     refutation:
       scenario: |
         topic balance
         servers a b
         policy round-robin
         max-fails 2
+        label a A
+        label b B
       setup: |
         crash a
         request
@@ -1214,7 +1285,7 @@ rules:
         expect failed = 1
       panels: [servers]
       before: >-
-        Server a has crashed and failed one request, and the failure limit is 2. By your rule, it gets two more
+        Server A has crashed and failed one request, and the failure limit is 2. By your rule, it gets two more
         requests.
       title: The second failure takes the server out
       run: |
@@ -1224,7 +1295,7 @@ rules:
         expect picks = a b a b b
         expect failed = 2 and health.a = failed
       highlight: [a]
-      after: Request 3 fails and brings the count to the limit. Request 5 therefore skips server a and goes to server b.
+      after: Request 3 fails and brings the count to the limit. Request 5 therefore skips server A and goes to server B.
 
   - id: balance/active-checks/one-failure
     habit: marked a server down as soon as a check failed
@@ -1244,8 +1315,10 @@ rules:
         servers a b
         policy round-robin
         fall 1
+        label a A
+        label b B
       panels: [servers]
-      before: This load balancer follows your rule. Server b is about to restart, so it will miss a single check.
+      before: This load balancer follows your rule. Server B is about to restart, so it will miss a single check.
       title: A brief outage doubles the load
       run: |
         crash b
@@ -1258,7 +1331,7 @@ rules:
         expect health.b = checked-down and state.b = well and active.a = 4
       highlight: [b]
       after: >-
-        Server b is running again but is out of rotation, so server a gets all four requests. Under your rule, one lost
+        Server B is running again but is out of rotation, so server A gets all four requests. Under your rule, one lost
         packet could have the same effect.
 
   - id: balance/active-checks/one-pass
@@ -1279,9 +1352,11 @@ rules:
         max-fails 0
         rise 1
         given b state=checked-down condition=crashed
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        This load balancer follows your rule. Server b is out of rotation because it crashes soon after every restart.
+        This load balancer follows your rule. Server B is out of rotation because it crashes soon after every restart.
       title: An unstable server gets traffic again
       run: |
         restart b
@@ -1294,7 +1369,7 @@ rules:
         expect health.b = up and failed = 2
       highlight: [b]
       after: >-
-        Server b stays up just long enough to pass one check, and then two of four requests fail. Waiting for a second
+        Server B stays up just long enough to pass one check, and then two of four requests fail. Waiting for a second
         check would have kept it out.
 
   - id: balance/active-checks/running-total
@@ -1319,11 +1394,13 @@ rules:
         servers a b
         policy round-robin
         fall 2
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        The unhealthy threshold is 2. Server b will fail a check, pass one, and fail another, so by your rule, it ends
+        The unhealthy threshold is 2. Server B will fail a check, pass one, and fail another, so by your rule, it ends
         up out of rotation.
-      title: Server b stays in rotation
+      title: Server B stays in rotation
       run: |
         crash b
         check
@@ -1337,7 +1414,7 @@ rules:
         expect health.b = up and active.b = 1
       highlight: [requests/b]
       after: >-
-        Server b never failed twice in a row, so it still gets its turn. If the count never reset, occasional failures
+        Server B never failed twice in a row, so it still gets its turn. If the count never reset, occasional failures
         would eventually take out every healthy server.
 
   - id: balance/active-checks/full-intervals
@@ -1355,12 +1432,14 @@ rules:
         policy round-robin
         health-check 5 s
         fall 2
+        label a A
+        label b B
       setup: |
         run 4 s
         crash b
       panels: [servers]
       before: >-
-        Checks run every 5 s, and the unhealthy threshold is 2. Server b crashes at t = 4 s, so by your rule, it stays
+        Checks run every 5 s, and the unhealthy threshold is 2. Server B crashes at t = 4 s, so by your rule, it stays
         in rotation until t = 14 s.
       title: The crash is detected sooner
       run: |
@@ -1395,13 +1474,15 @@ rules:
         servers a b
         policy round-robin
         fall 2
+        label a A
+        label b B
       setup: |
         crash b
         check
         expect health.b = up
       panels: [servers]
       before: >-
-        Server b has failed one check, and the unhealthy threshold is 2. By your rule, it stays in rotation after the
+        Server B has failed one check, and the unhealthy threshold is 2. By your rule, it stays in rotation after the
         next check.
       title: Two failed checks are enough
       run: |
@@ -1411,7 +1492,7 @@ rules:
         expect health.b = checked-down and active.a = 2 and failed = 0
       highlight: [b]
       after: >-
-        The second failed check takes server b out of rotation. Both new requests go to server a, and neither fails.
+        The second failed check takes server B out of rotation. Both new requests go to server A, and neither fails.
 
   - id: balance/active-checks/latest-check
     habit: judged each server by its latest check alone
@@ -1428,12 +1509,14 @@ rules:
         fall 2
         rise 2
         given b state=checked-down
+        label a A
+        label b B
       setup: |
         crash a
       panels: [servers]
       before: >-
-        Both thresholds are 2. Server a is about to fail its first check, and server b is about to pass its first. By
-        your rule, b replaces a in the rotation.
+        Both thresholds are 2. Server A is about to fail its first check, and server B is about to pass its first. By
+        your rule, B replaces A in the rotation.
       title: One check changes neither status
       run: |
         check
@@ -1442,7 +1525,7 @@ rules:
         request
         expect health.a = up and health.b = checked-down and active.a = 2
       after: >-
-        Server a restarts and gets both requests, while server b still needs a second successful check. The thresholds
+        Server A restarts and gets both requests, while server B still needs a second successful check. The thresholds
         keep an unstable server from changing status at every check.
 
   - id: balance/safe-removal/no-ejection-limit
@@ -1462,6 +1545,8 @@ rules:
         max-fails 0
         outlier 2
         ejection-most 100 %
+        label a A
+        label b B
       setup: burst 4
       panels: [servers]
       before: >-
@@ -1488,7 +1573,7 @@ rules:
     answers:
       - for: balance/balancer/panic
         let:
-          order: each(i, 0..2, (position("a b c", state.Last_pick) + i) mod 3 + 1)
+          order: each(i, 0..2, (position("A B C", state.Last_pick) + i) mod 3 + 1)
         each: item.options[where(i, order, state.Status[i] = "up")[1]]
     refutation:
       scenario: |
@@ -1498,6 +1583,9 @@ rules:
         queue 2
         given b state=checked-down
         given c state=checked-down
+        label a A
+        label b B
+        label c C
       panels: [servers]
       before: >-
         A faulty health check has marked two working servers down, and each server can hold three requests. This load
@@ -1512,7 +1600,7 @@ rules:
         request
         expect active.a = 3 and dropped.a = 3
       highlight: [a]
-      after: Server a gets all six requests and drops three of them. In panic mode, each server would have received two.
+      after: Server A gets all six requests and drops three of them. In panic mode, each server would have received two.
 
   - id: balance/safe-removal/ends-open-requests
     habit: assumed that a removed server stops working at once
@@ -1526,9 +1614,11 @@ rules:
         topic balance
         servers a b
         policy round-robin
+        label a A
+        label b B
       setup: burst 4
       panels: [servers]
-      before: We are about to remove server b from the pool. By your rule, it never completes its two open requests.
+      before: We are about to remove server B from the pool. By your rule, it never completes its two open requests.
       title: The server drains without an error
       run: |
         down b
@@ -1538,7 +1628,7 @@ rules:
         expect finished.b = 2 and active.b = 0 and failed = 0
       highlight: [b]
       after: >-
-        Server b completes both requests while new traffic goes to server a. Only now is it safe to shut down server b.
+        Server B completes both requests while new traffic goes to server A. Only now is it safe to shut down server B.
 
   - id: balance/safe-removal/fixed-ejection-time
     habit: used the base time for a repeated ejection
@@ -1561,6 +1651,8 @@ rules:
         ejection-time 10 s
         ejection-most 50 %
         given b condition=crashed
+        label a A
+        label b B
       setup: |
         burst 2
         run 10 s
@@ -1568,7 +1660,7 @@ rules:
         expect ejections.b = 2 and failed = 2
       panels: [servers]
       before: >-
-        Server b has crashed and has just been ejected for the second time. Your rule brings it back after the base
+        Server B has crashed and has just been ejected for the second time. Your rule brings it back after the base
         time, 10 s.
       title: Another request fails
       run: |
@@ -1580,7 +1672,7 @@ rules:
         expect failed = 3
       highlight: [b]
       after: >-
-        Server b returns 10 s early and fails a third request. With longer and longer ejections, a server that stays
+        Server B returns 10 s early and fails a third request. With longer and longer ejections, a server that stays
         broken causes errors less and less often.
 
   - id: balance/safe-removal/ignores-status
@@ -1594,7 +1686,7 @@ rules:
           - balance/balancer/skip-down
           - balance/balancer/fail-timeout
           - balance/balancer/panic
-        each: item.options[position("a b c", state.Last_pick) mod 3 + 1]
+        each: item.options[position("A B C", state.Last_pick) mod 3 + 1]
       - for: balance/balancer/draining
         each: item.options[position(state.Open_requests, min(state.Open_requests))]
       - for: balance/balancer/ring-hash
@@ -1605,7 +1697,7 @@ rules:
       - for: passive-picks
         each: concat("S", (start + item.column - 2) mod n + 1)
       - for: ring-picks
-        each: picks[item.column]
+        each: shown[position(pool, picks[item.column])]
       - for: draining-server
         answer: min(open + more, fits)
     refutation:
@@ -1616,9 +1708,11 @@ rules:
         max-fails 0
         given a state=checked-down condition=hangs
         given b state=down
+        label a A
+        label b B
       panels: [servers]
       before: >-
-        Server a is down because it has hung, and server b has been removed for maintenance. Your rule uses both anyway.
+        Server A is down because it has hung, and server B has been removed for maintenance. Your rule uses both anyway.
       title: Neither request succeeds
       run: |
         decide request to=a
@@ -1626,7 +1720,7 @@ rules:
         crash b
         expect active.a = 1 and failed = 1 and finished = 0
       after: >-
-        Request 1 is stuck at server a, and request 2 is lost when the operator shuts down server b. An immediate
+        Request 1 is stuck at server A, and request 2 is lost when the operator shuts down server B. An immediate
         rejection would have let both clients retry safely.
 
   - id: balance/safe-removal/shutdown-waits
@@ -1644,12 +1738,14 @@ rules:
         servers a b
         policy round-robin
         service 2 s
+        label a A
+        label b B
       setup: |
         burst 6
         down b
       panels: [servers]
       before: >-
-        Server b has been removed with three open requests, which take 2 s each. We will shut it down after 3 s. By your
+        Server B has been removed with three open requests, which take 2 s each. We will shut it down after 3 s. By your
         rule, it completes all three.
       title: Two requests are lost
       run: |
@@ -1657,7 +1753,7 @@ rules:
         crash b
         expect finished.b = 1 and failed = 2
       highlight: [b]
-      after: Server b completes only one request before the shutdown. It needed 3 × 2 = 6 s to drain.
+      after: Server B completes only one request before the shutdown. It needed 3 × 2 = 6 s to drain.
 
   - id: balance/debugging/intended-behavior
     habit: answered as if the code had no bug
@@ -1675,6 +1771,9 @@ rules:
         servers a:3 b:2 c:1
         policy smooth-weighted-round-robin
         flaw own-weight on
+        label a A
+        label b B
+        label c C
       panels: [servers]
       before: >-
         This load balancer subtracts the chosen server's own weight instead of the total. If the bug were harmless,
@@ -1689,7 +1788,7 @@ rules:
         request
         expect picks.a = 4 and picks.c = 0 and failed = 0
       after: >-
-        Server a gets four requests, and server c gets none. Nothing fails, so the bug is easy to miss unless a test
+        Server A gets four requests, and server C gets none. Nothing fails, so the bug is easy to miss unless a test
         checks the exact shares.
 
   - id: balance/debugging/gives-up-early
@@ -1700,7 +1799,7 @@ rules:
       - for: [balance/balancer/last-server, balance/balancer/skip-down]
         each: ("none")
       - for: [balance/balancer/fail-timeout, balance/balancer/panic]
-        when: position("a b c", correct.to) != position("a b c", state.Last_pick) mod 3 + 1
+        when: position("A B C", correct.to) != position("A B C", state.Last_pick) mod 3 + 1
         each: ("none")
     refutation:
       scenario: |
@@ -1709,15 +1808,18 @@ rules:
         policy round-robin
         given a state=checked-down condition=crashed
         given b state=checked-down condition=crashed
+        label a A
+        label b B
+        label c C
       panels: [servers]
-      before: It is server a's turn, but servers a and b are both down. By your rule, the next request is rejected.
+      before: It is server A's turn, but servers A and B are both down. By your rule, the next request is rejected.
       title: One available server is enough
       run: |
         request
         expect active.c = 1 and rejected = 0
       highlight: [requests/c]
       after: >-
-        The load balancer skips both servers and picks server c. Giving up sooner would turn away clients that a healthy
+        The load balancer skips both servers and picks server C. Giving up sooner would turn away clients that a healthy
         server could have served.
 
   - id: balance/sticky-sessions/mod-keeps-clients
@@ -1735,6 +1837,10 @@ rules:
         topic balance
         servers a b c d
         policy source-hash
+        label a A
+        label b B
+        label c C
+        label d D
       setup: |
         request ann
         request bob
@@ -1742,7 +1848,7 @@ rules:
         request dan
         expect picks = b b a b
       panels: [moves]
-      before: None of these four clients uses server d. By your rule, removing it moves nobody.
+      before: None of these four clients uses server D. By your rule, removing it moves nobody.
       title: All four clients move
       run: |
         down d
@@ -1765,24 +1871,30 @@ rules:
       - for: sessions-that-stay
         answer: 1..4
       - for: ring-picks
-        each: without(split(previous[item.number - 1], ", "), flatten(removed, picks[item.column]))[1]
+        each: >-
+          without(split(previous[item.number - 1], ", "),
+          each(s, flatten(removed, picks[item.column]), shown[position(pool, s)]))[1]
       - for: balance/balancer/ring-hash
         when: state[1] contains "down"
         let:
           ring: split(input.Clockwise, ", ")
-        each: where(s, ring, s != ring[1] and state.Status[position("a b c", s)] = "up")[1]
+        each: where(s, ring, s != ring[1] and state.Status[position("A B C", s)] = "up")[1]
     refutation:
       scenario: |
         topic balance
         servers a b c d
         policy ring-hash
+        label a A
+        label b B
+        label c C
+        label d D
       setup: |
         request ann
         request bob
         request cat
         request dan
       panels: [moves]
-      before: A hash ring assigns these four clients to servers. By your rule, removing server d moves all of them.
+      before: A hash ring assigns these four clients to servers. By your rule, removing server D moves all of them.
       title: Only one client moves
       run: |
         down d
@@ -1792,7 +1904,7 @@ rules:
         request dan
         expect picks = c d b a c c b a
       after: >-
-        Only `bob` was on server d, and he moves to server c. The other three clients keep their servers and their
+        Only `bob` was on server D, and he moves to server C. The other three clients keep their servers and their
         sessions.
 
   - id: balance/sticky-sessions/follows-load
@@ -1806,19 +1918,22 @@ rules:
           pool: where(i, 1..3, state[1][i] != "down")
           loads: each(i, pool, state.Open_requests[i])
         each: >-
-          if(state.Open_requests[position("a b c", correct.to)] = min(loads), correct.to,
+          if(state.Open_requests[position("A B C", correct.to)] = min(loads), correct.to,
           item.options[pool[position(loads, min(loads))]])
     refutation:
       scenario: |
         topic balance
         servers a b c
         policy source-hash
+        label a A
+        label b B
+        label c C
       setup: |
         request ann
         expect picks = a
       panels: [servers]
       before: >-
-        Client `ann` hashes to server a, which stores her shopping cart. We will route her next two requests by your
+        Client `ann` hashes to server A, which stores her shopping cart. We will route her next two requests by your
         rule.
       title: The session is no longer sticky
       run: |
@@ -1827,7 +1942,7 @@ rules:
         expect picks = a b c
       highlight: [requests/b, requests/c]
       after: >-
-        Her requests reach servers b and c, and neither has her cart. Hashing accepts an uneven load in order to keep
+        Her requests reach servers B and C, and neither has her cart. Hashing accepts an uneven load in order to keep
         each client on one server.
 
   - id: balance/sticky-sessions/ignores-bound
@@ -1842,6 +1957,9 @@ rules:
         topic balance
         servers a b c
         policy ring-hash
+        label a A
+        label b B
+        label c C
       panels: [servers]
       before: >-
         This load balancer follows your rule, and relies on the hash alone. One busy client is about to send five
@@ -1856,7 +1974,7 @@ rules:
         expect active.c = 5
       highlight: [requests/c]
       after: >-
-        Server c gets all five, because a hash spreads clients rather than requests. A bound of 1.25 would have limited
+        Server C gets all five, because a hash spreads clients rather than requests. A bound of 1.25 would have limited
         it to three (1.25 × 5/3, rounded up).
 
   - id: balance/sticky-sessions/next-in-list
@@ -1866,22 +1984,29 @@ rules:
     lesson: balance/hashing
     answers:
       - for: ring-picks
-        each: without(each(j, 0..2, pool[(position(pool, picks[item.column]) + j - 1) mod 5 + 1]), removed)[1]
+        each: >-
+          shown[position(pool,
+          without(each(j, 0..2, pool[(position(pool, picks[item.column]) + j - 1) mod 5 + 1]), removed)[1])]
       - also: balance/balancer/ring-hash
         let:
-          home: position("a b c", split(input.Clockwise, ", ")[1])
+          home: position("A B C", split(input.Clockwise, ", ")[1])
         each: item.options[if(state[1][home] = "down", home mod 3 + 1, home)]
     refutation:
       scenario: |
         topic balance
         servers a b c d e
         policy ring-hash
+        label a A
+        label b B
+        label c C
+        label d D
+        label e E
       setup: |
         request cat
         request eva
         expect picks = b b
       panels: [moves]
-      before: Clients `cat` and `eva` both use server b. By your rule, removing it sends both to server c.
+      before: Clients `cat` and `eva` both use server B. By your rule, removing it sends both to server C.
       title: The clients move to different servers
       run: |
         down b
@@ -1889,5 +2014,5 @@ rules:
         request eva
         expect picks = b b e c
       after: >-
-        Client `cat` moves to server e, and `eva` moves to server c. Each server has many points on the ring, so its
+        Client `cat` moves to server E, and `eva` moves to server C. Each server has many points on the ring, so its
         clients do not all move to one neighbor.

@@ -53,8 +53,13 @@ void expectCountsToMatchTotals(const std::string& summary, const Timeline& wrong
     std::smatch found;
     if (!std::regex_search(summary, found, claim)) return;
     std::string fact = found[1] == "rejects" ? "rejected" : "passed";
-    if (std::smatch named; std::regex_search(summary, named, server))
-        fact = "picks." + named.str(1);
+    if (std::smatch named; std::regex_search(summary, named, server)) {
+        // The summary uses a server's label, and facts use its name.
+        std::string name = named.str(1);
+        for (const auto& [known, label] : wrong.setup().scenario.labels)
+            if (label == named.str(1)) name = known;
+        fact = "picks." + name;
+    }
     const auto total = [&](const Timeline& run) { return std::stoi(readFact(run.world(), fact)); };
     EXPECT_EQ(std::stoi(found[2]), total(wrong) - (found[3].matched ? total(correct) : 0))
         << summary;

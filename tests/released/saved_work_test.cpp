@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "exercises/checking.h"
 #include "grading/gradebook.h"
 #include "lesson/pack.h"
 #include "lesson/reader.h"
@@ -22,6 +23,16 @@ using grading::scoreOf;
 using lesson::History;
 using lesson::Progress;
 using ::testing::HasSubstr;
+
+// A saved answer as the grader reads it, to which a server's "a" and its label "A" are the same.
+std::string asGraded(const exercises::Sheet& sheet, const std::string& saved) {
+    exercises::Values values = decode(sheet, saved);
+    // The answer must name exactly the sheet's items, in their order.
+    if (encode(sheet, values) != saved) return saved;
+    for (std::size_t at = 0; at < values.size(); ++at)
+        values[at] = normalize(sheet.items[at], values[at]);
+    return encode(sheet, values);
+}
 
 std::string readData(const std::string& name) {
     std::ostringstream bytes;
@@ -149,7 +160,8 @@ protected:
             const lesson::Ask& ask = *askAt(graded.lesson.pages[place.first], place.second);
             for (const lesson::ReleasedTask& task : release.tasks) {
                 if (task.mark.id != ask.id) continue;
-                EXPECT_EQ(keyText(ask, key), task.key) << ask.id << " needs a new id";
+                EXPECT_EQ(keyText(ask, key), key.sheet ? asGraded(*key.sheet, task.key) : task.key)
+                    << ask.id << " needs a new id";
             }
         }
     }

@@ -371,6 +371,7 @@ std::string drawServers(Policy policy, Random& random) {
     for (const char name : {'a', 'b', 'c'})
         header +=
             fmt::format(" {}:{}", name, hasWeights ? between(random, 1, 4) : 1);
+    header += "\nlabel a A\nlabel b B\nlabel c C";
     return header + fmt::format("\nseed {}\npolicy {}\n",
                                 between(random, 1, 999),
                                 core::Topic::declared()
