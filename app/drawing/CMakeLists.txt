@@ -19,7 +19,6 @@ add_library(lockstep_drawing STATIC
     text_width.cpp
     transform.cpp
     tween.cpp
-    waypoints.cpp
     text_direction.cpp
     line_breaks.cpp)
 target_link_libraries(lockstep_drawing PUBLIC lockstep_base PRIVATE "${LOCKSTEP_UTF8PROC}")

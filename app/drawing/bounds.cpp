@@ -7,7 +7,6 @@
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
-#include "drawing/waypoints.h"
 
 namespace lockstep::drawing {
 namespace {
@@ -90,7 +89,7 @@ Rect sweptBounds(const Mark& mark) {
     if (!mark.flight) return boundsOf(mark);
     const Rect here = moved(boundsOf(mark), mark.place * -1);
     Rect swept = moved(here, mark.flight->from);
-    for (const Waypoint& waypoint : waypointsOf(mark))
+    for (const Waypoint& waypoint : waypointsOf(*mark.flight))
         swept = united(swept, moved(here, waypoint.place));
     return swept;
 }
@@ -98,8 +97,7 @@ Rect sweptBounds(const Mark& mark) {
 double distanceTo(const Mark& mark, Point point) {
     double nearest = std::numeric_limits<double>::infinity();
     for (const Part& part : mark.parts)
-        if (part.trail <= 0 && !isWaypoint(part))
-            nearest = std::min(nearest, distanceToPart(part, point - mark.place));
+        if (part.trail <= 0) nearest = std::min(nearest, distanceToPart(part, point - mark.place));
     return nearest;
 }
 

@@ -158,12 +158,20 @@ struct Part {
     friend bool operator==(const Part&, const Part&) = default;
 };
 
-// A straight way at even speed, as a message takes it.
+struct Waypoint {
+    Point place;
+    Time time = 0;
+    friend bool operator==(const Waypoint&, const Waypoint&) = default;
+};
+using Waypoints = std::vector<Waypoint>;  // in order of time
+
+// A message's way. It is straight, at an even speed, from each end or turn to the next.
 struct Flight {
     Point from;
     Point to;
     Time sent = 0;
     Time due = 0;
+    Waypoints turns = {};
     friend bool operator==(const Flight&, const Flight&) = default;
 };
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "drawing/shapes.h"
-#include "drawing/waypoints.h"
 
 namespace lockstep::drawing {
 
@@ -14,17 +13,43 @@ bool moves(const Mark& mark) {
 }
 
 Point placeAt(const Mark& mark, Time time) {
-    if (!mark.flight) return mark.place;
-    if (std::ranges::any_of(mark.parts, isWaypoint)) return placeOn(waypointsOf(mark), time);
-    return placeAt(*mark.flight, time);
+    return mark.flight ? placeAt(*mark.flight, time) : mark.place;
 }
 
 Point placeAt(const Flight& flight, Time time) {
-    if (time >= flight.due || flight.due <= flight.sent) return flight.to;
-    if (time <= flight.sent) return flight.from;
+    Waypoint from{flight.from, flight.sent};
+    Waypoint to{flight.to, flight.due};
+    for (const Waypoint& turn : flight.turns) {
+        (time < turn.time ? to : from) = turn;
+        if (time < turn.time) break;
+    }
+    if (time >= to.time || to.time <= from.time) return to.place;
+    if (time <= from.time) return from.place;
     const double share =
-        static_cast<double>(time - flight.sent) / static_cast<double>(flight.due - flight.sent);
-    return between(flight.from, flight.to, share);
+        static_cast<double>(time - from.time) / static_cast<double>(to.time - from.time);
+    return between(from.place, to.place, share);
+}
+
+Point placeInJump(const Flight& flight, double share) {
+    const Waypoints waypoints = waypointsOf(flight);
+    const double legs = std::max(0.0, share) * static_cast<double>(waypoints.size() - 1);
+    const auto leg = static_cast<std::size_t>(legs);
+    if (leg + 1 >= waypoints.size()) return flight.to;
+    return between(waypoints[leg].place, waypoints[leg + 1].place, legs - static_cast<double>(leg));
+}
+
+Waypoints waypointsOf(const Flight& flight) {
+    Waypoints waypoints{{flight.from, flight.sent}};
+    waypoints.insert(waypoints.end(), flight.turns.begin(), flight.turns.end());
+    waypoints.push_back({flight.to, flight.due});
+    return waypoints;
+}
+
+Flight flightThrough(const Waypoints& waypoints) {
+    const Waypoint& first = waypoints.front();
+    Flight flight{first.place, waypoints.back().place, first.time, waypoints.back().time};
+    if (waypoints.size() > 2) flight.turns.assign(waypoints.begin() + 1, waypoints.end() - 1);
+    return flight;
 }
 
 std::vector<Point> placesBetween(const Mark& mark, Time from, Time until, int steps) {
@@ -45,7 +70,6 @@ Mark at(const Mark& mark, Time time) {
     Mark still = mark;
     still.place = placeAt(mark, time);
     still.flight.reset();
-    std::erase_if(still.parts, isWaypoint);
     for (Part& part : still.parts) {
         if (part.countdown) {
             const double left = shareLeft(*part.countdown, time);

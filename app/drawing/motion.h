@@ -14,6 +14,12 @@ bool moves(const Mark& mark);
 // Where the mark is then. A flight waits at its start before and at its end after.
 Point placeAt(const Mark& mark, Time time);
 Point placeAt(const Flight& flight, Time time);
+// A jump takes no time, so each of its legs gets an equal share of it.
+Point placeInJump(const Flight& flight, double share);
+
+// A flight's turns together with its ends, and the reverse, which requires a waypoint.
+Waypoints waypointsOf(const Flight& flight);
+Flight flightThrough(const Waypoints& waypoints);
 
 // Where it is at both times and at even moments between them; `steps` is at least 1.
 std::vector<Point> placesBetween(const Mark& mark, Time from, Time until, int steps);

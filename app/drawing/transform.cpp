@@ -48,6 +48,8 @@ Figure scaled(Figure figure, double factor) {
         if (mark.flight) {
             mark.flight->from = mark.flight->from * factor;
             mark.flight->to = mark.flight->to * factor;
+            for (Waypoint& turn : mark.flight->turns)
+                turn.place = turn.place * factor;
         }
         for (Part& part : mark.parts) {
             std::visit(scale, part.shape);
@@ -64,6 +66,8 @@ Mark moved(const Mark& mark, Point by) {
     if (result.flight) {
         result.flight->from = result.flight->from + by;
         result.flight->to = result.flight->to + by;
+        for (Waypoint& turn : result.flight->turns)
+            turn.place = turn.place + by;
     }
     return result;
 }

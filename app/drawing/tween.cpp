@@ -7,7 +7,6 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/text_width.h"
-#include "drawing/waypoints.h"
 
 namespace lockstep::drawing {
 namespace {
@@ -223,7 +222,7 @@ bool isNewIn(const Mark& mark, const Mark* earlier) {
 Mark appearing(const Mark& mark, Time time, double share) {
     Mark result = at(mark, time);
     if (!jumps(mark)) return mark.layer == Layer::labels ? result : faded(result, share);
-    result.place = placeInJump(waypointsOf(mark), share);
+    result.place = placeInJump(*mark.flight, share);
     return result;
 }
 

@@ -6,7 +6,6 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
-#include "drawing/waypoints.h"
 
 namespace lockstep::figures {
 namespace {
@@ -39,8 +38,8 @@ Coverage::Coverage(const drawing::Figure& figure, drawing::Time time, bool inclu
                 fill({axis.x, axis.y - chartHeight, axis.width, chartHeight}, routeCellCost);
             }
         }
-        if (!includesRoutes) continue;
-        const drawing::Waypoints route = waypointsOf(mark);
+        if (!includesRoutes || !mark.flight) continue;
+        const drawing::Waypoints route = waypointsOf(*mark.flight);
         for (std::size_t i = 1; i < route.size(); ++i)
             addLine(route[i - 1].place, route[i].place, routeWidth, routeCellCost);
     }

@@ -9,7 +9,6 @@
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
-#include "drawing/waypoints.h"
 #include "figures/aliases.h"
 #include "figures/kit/marks.h"
 #include "figures/kit/obstacles.h"
@@ -274,8 +273,8 @@ void addHighlight(Figure& figure, const std::string& item) {
         position->parts.front().style.opacity = 1;
     Mark halo =
         markAt(target->id.child("highlight"), Role::decoration, target->layer, target->place);
+    halo.flight = target->flight;
     halo.add(highlightOf(*target));
-    flyThrough(halo, waypointsOf(*target));
     figure.marks.insert(position, std::move(halo));
 }
 

@@ -13,7 +13,6 @@
 #include "base/text.h"
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
-#include "drawing/waypoints.h"
 
 namespace lockstep::quiz {
 namespace {
@@ -122,7 +121,7 @@ private:
         // A callout's labels are the lines of one sentence.
         if (mark.layer == drawing::Layer::front) return text::join(details, " ");
         for (const Part& part : mark.parts) {
-            if (!part.countdown || isWaypoint(part)) continue;
+            if (!part.countdown) continue;
             details.push_back(text::message(
                 "timer with {share} left",
                 {{"share", text::percent(shareLeft(*part.countdown, figure_.time), 0)}}));

@@ -6,7 +6,6 @@
 #include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "drawing/shapes.h"
-#include "drawing/waypoints.h"
 #include "stage/sprite_key.h"
 
 namespace lockstep::stage {
@@ -39,7 +38,6 @@ bool isSmall(const Mark& mark) {
 void cutIntoPieces(Shown& shown, const Mark& mark) {
     const Point back = mark.flight ? unit(mark.flight->to - mark.flight->from) * -1 : Point{};
     for (const Part& part : mark.parts) {
-        if (isWaypoint(part)) continue;
         if (part.trail <= 0) {
             addPart(shown.pieces, mark, part, ticks(part));
             addPart(shown.starting, mark, part, ticks(part));

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "drawing/text_direction.h"
-#include "drawing/waypoints.h"
 #include "svg/xml.h"
 
 namespace lockstep::exporting {
@@ -33,24 +32,18 @@ std::string animatedPart(const drawing::Part& part, SvgParts& parts) {
     return parts.elementOf(part, key);
 }
 
-// The waypoints between the ends of a flight, each as " x y time".
-std::string turnsOf(const drawing::Mark& mark) {
-    const drawing::Waypoints waypoints = waypointsOf(mark);
-    std::string text;
-    for (std::size_t i = 1; i + 1 < waypoints.size(); ++i)
-        text += ' ' + svgPoint(waypoints[i].place) + ' ' + std::to_string(waypoints[i].time);
-    return text;
-}
-
 }  // namespace
 
 std::string animatedMark(const drawing::Mark& mark, SvgParts& parts,
                          const drawing::Mark* previous) {
     std::string group = "<g" + attribute("data-i", escaped(mark.id.key()));
     if (mark.flight) {
-        group += attribute("data-f", svgPoint(mark.flight->from) + ' ' + svgPoint(mark.flight->to) +
-                                         ' ' + std::to_string(mark.flight->sent) + ' ' +
-                                         std::to_string(mark.flight->due) + turnsOf(mark));
+        const drawing::Flight& flight = *mark.flight;
+        std::string numbers = svgPoint(flight.from) + ' ' + svgPoint(flight.to) + ' ' +
+                              std::to_string(flight.sent) + ' ' + std::to_string(flight.due);
+        for (const drawing::Waypoint& turn : flight.turns)
+            numbers += ' ' + svgPoint(turn.place) + ' ' + std::to_string(turn.time);
+        group += attribute("data-f", numbers);
     } else {
         group += attribute("data-p", svgPoint(mark.place));
     }
@@ -70,7 +63,6 @@ std::string animatedMark(const drawing::Mark& mark, SvgParts& parts,
     if (previous && !drawing::bidiLinesOf(*previous).empty()) known.clear();
     for (std::size_t i = 0; i < mark.parts.size(); ++i) {
         const drawing::Part& part = mark.parts[i];
-        if (isWaypoint(part)) continue;
         if (line != lines.end() && line->startsAt(i)) {
             group += parts.elementOf(mark, *line, attribute("data-k", "line-" + escaped(part.key)));
             i += (line++)->parts.size() - 1;

@@ -23,7 +23,7 @@ scenarios:
       run until picks.B = 10
       note "**Round robin** takes turns: A, B, C, then A again. B got this request, so C is next." at score/B show algorithm scores why "It remembers only its last pick, which makes it simple and fast."
       run until picks.B = picks.C and count(queue.* = 0) = 3
-      note "Each server keeps up with its third. What if one slows down? Drag B's speed slider left." at B show rates capacity speed hide scores offer "Slow B down" why "Each server gets two requests a second, which is less than it can finish."
+      note "Each server keeps up with its third. What happens if B slows down? Try it." at B show rates capacity speed hide scores offer "Slow B down" why "Each server gets two requests a second, which is less than it can finish."
       slow B x3
       run until queue.B >= 8 and active.C = 0
       expect queue.A = 0 and queue.C = 0

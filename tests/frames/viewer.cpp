@@ -13,7 +13,7 @@ namespace lockstep::frames {
 namespace {
 
 constexpr double frameSeconds = 0.1;
-constexpr std::size_t heavyTrafficSteps = 60;
+constexpr std::size_t heavyTrafficSteps = 20;
 constexpr double maxMotionSeconds = 20;
 constexpr double maxRecordingSeconds = 60;
 constexpr double timelineWidth = 900;

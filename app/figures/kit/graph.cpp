@@ -5,7 +5,6 @@
 
 #include "drawing/shapes.h"
 #include "drawing/text_width.h"
-#include "drawing/waypoints.h"
 
 namespace lockstep::figures {
 
@@ -104,8 +103,7 @@ void addTimerRing(Mark& mark, const std::string& key, Point center, double radiu
 
 void removeMotion(Mark& mark) {
     std::erase_if(mark.parts, [](const Part& part) {
-        const bool isTimer = part.countdown && !isWaypoint(part);
-        return part.key == "halo" || isTimer || part.role == PartRole::timerDial;
+        return part.key == "halo" || part.countdown || part.role == PartRole::timerDial;
     });
     for (Part& part : mark.parts) {
         if (part.style.fill.ink != Ink::lit) continue;

@@ -7,7 +7,6 @@
 #include <tuple>
 
 #include "drawing/motion.h"
-#include "drawing/waypoints.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/obstacles.h"
 
@@ -138,7 +137,7 @@ Mark markOf(const GraphMessage& message, const Waypoints& flight) {
     mark.description = message.description;
     mark.tip = message.tip;
     addMessageShape(mark, message, {0, 1}, 0);
-    flyThrough(mark, flight);
+    mark.flight = flightThrough(flight);
     return mark;
 }
 
@@ -146,24 +145,24 @@ Mark markOf(const GraphMessage& message, const Waypoints& flight) {
 Label labelOf(const Mark& mark, const GraphMessage& message, bool hasText, drawing::Time until) {
     constexpr int samples = 12;
     Label label = hasText ? labelOfMessage(message, message.label, {}) : Label();
-    label.wish.anchors = placesBetween(mark, waypointsOf(mark).front().time, until, samples);
+    label.wish.anchors = placesBetween(mark, mark.flight.value_or(Flight()).sent, until, samples);
     return label;
 }
 
 // The label keeps its distance from the message. Returns false if it has had to stay behind.
-bool followMessage(Mark& label, const Waypoints& message) {
+bool followMessage(Mark& label, const Flight& message) {
     const Flight own = label.flight.value_or(Flight());
     if (own.sent == own.due) return true;
     if (own.from == own.to) return false;
-    const Point first = own.from - placeOn(message, own.sent);
-    const Point last = own.to - placeOn(message, own.due);
+    const Point first = own.from - placeAt(message, own.sent);
+    const Point last = own.to - placeAt(message, own.due);
     Waypoints waypoints;
-    for (const auto& [place, time] : message)
+    for (const auto& [place, time] : waypointsOf(message))
         if (time < own.due)
             waypoints.push_back(
                 {place + between(first, last, shareOf(time, own.sent, own.due)), time});
     waypoints.push_back({own.to, own.due});
-    flyThrough(label, waypoints);
+    label.flight = flightThrough(waypoints);
     return true;
 }
 
@@ -238,10 +237,11 @@ void followTrips(Figure& figure, const std::vector<Trip>& trips, bool isAtRest) 
             Waypoints jump = waypointsAlong(trip.path, {{figure.time, coveredAt(trip, figure.time)},
                                                         {figure.time, lengthOf(trip.path)}});
             jump.push_back({own->place, figure.time});
-            flyThrough(*own, jump);
+            own->flight = flightThrough(jump);
         } else if (const auto label = std::ranges::find(figure.marks, own->id, &Mark::of);
                    label != figure.marks.end()) {
-            if (!followMessage(*label, waypointsOf(*own)) && !isAtRest) figure.marks.erase(label);
+            if (own->flight && !followMessage(*label, *own->flight) && !isAtRest)
+                figure.marks.erase(label);
         }
     }
 }

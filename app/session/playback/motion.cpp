@@ -25,8 +25,8 @@ constexpr std::size_t maxMovingSteps = 600;
 constexpr double overtakenSpeedUp = 6;
 // Beyond this many moving steps, tokens hurry. Otherwise, a fast run would have most of them on the
 // way, and its queues would look empty.
-constexpr double maxUnhurriedSteps = 60;
-constexpr double maxHurry = 2.5;
+constexpr double maxUnhurriedSteps = 20;
+constexpr double maxHurry = 4;
 
 constexpr std::array<double, 13> usualSpeeds{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
                                              0.2,   0.5,   1,     2,    5,    10};

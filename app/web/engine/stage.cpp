@@ -8,7 +8,6 @@
 
 #include "drawing/bounds.h"
 #include "drawing/shapes.h"
-#include "drawing/waypoints.h"
 #include "figures/notation.h"
 #include "kernel/short_text.h"
 #include "session/commands/commands.h"
@@ -26,7 +25,7 @@ drawing::Mark outlineAround(const drawing::Mark& mark, bool isFocus) {
     drawing::Mark outline;
     outline.id = drawing::ItemId(isFocus ? "focus-outline" : "hover-outline");
     outline.place = mark.place;
-    flyThrough(outline, waypointsOf(mark));
+    outline.flight = mark.flight;
     drawing::Style style = drawing::stroked(drawing::Ink::accent, isFocus ? 2.5 : 2);
     style.opacity = isFocus ? 1 : 0.5;
     drawing::Rect bounds;
