@@ -51,6 +51,15 @@ QuestionResult resultOfQuestion(PieceKey place, const Ask& ask,
     return result;
 }
 
+// A clicked answer is saved by name, but the diagram showed its label.
+void useLabels(const Setup& setup, QuestionResult& result) {
+    if (result.ask->kind != AskKind::click) return;
+    for (auto* names : {&result.given, &result.firstGiven, &result.right}) {
+        for (std::string& name : *names)
+            name = setup.label(name);
+    }
+}
+
 void addRetiredTask(const ReleasedTask& task, const Progress& progress,
                     Results& results) {
     const PieceKey place = task.mark.place;
@@ -178,6 +187,7 @@ Results resultsOf(const Lesson& lesson, const Progress& progress,
         for (const PagePlayer::Question& asked : player.questions()) {
             results.questions.push_back(resultOfQuestion(
                 {page, asked.piece}, *asked.ask, asked.key, progress));
+            useLabels(run->setup(), results.questions.back());
         }
     }
     return results;

@@ -62,6 +62,17 @@ TEST(LessonResults, TellEachAnswerInWordsAndWhatWasRight) {
     EXPECT_EQ(results.count(AnswerState::wrong), 3U);
 }
 
+TEST(LessonResults, AClickedAnswerUsesTheLabelsOfTheDiagram) {
+    const std::string scenario = fenced("lockstep", "topic raft\nlabel S1 East\nlabel S2 West\n");
+    Progress progress;
+    progress.answers[{1, 1}] = {AnswerState::wrong, "S2", ""};
+    const Results results = of("x\n\n## Labeled\n" + scenario + electS1 + clickIt, progress);
+    ASSERT_EQ(results.questions.size(), 1U);
+    EXPECT_THAT(results.questions[0].given, ElementsAre("West"));
+    EXPECT_THAT(results.questions[0].firstGiven, ElementsAre("West"));
+    EXPECT_THAT(results.questions[0].right, ElementsAre("East"));
+}
+
 TEST(LessonResults, AQuestionThatWasNeverReachedIsSkippedAndHasItsAnswer) {
     const Results results = of(whoLeads + electS1 + "\n## Another\n" + clickIt, {});
     ASSERT_EQ(results.questions.size(), 2U);
