@@ -240,6 +240,28 @@ TEST(RingGestures, TheFormForANewServerTakesPositions) {
     EXPECT_EQ(Driver(script::writeRecording(user.timeline())).fact("moved.keys"), "x z");
 }
 
+TEST(RingGestures, TheFormForANewServerSuggestsAndAcceptsLabels) {
+    Driver user("topic ring\nservers a b\nlabel a A\nlabel b B\nlabel c C");
+    const auto actions =
+        session::listActions(user.sandbox.content(), user.timeline().topic().info());
+    const auto withForm = std::find_if(actions.begin(), actions.end(), [](const auto& action) {
+        return action.label == "Add a server…";
+    });
+    ASSERT_NE(withForm, actions.end());
+    for (const char* servers : {"a b c", "a b c D"}) {
+        user.diagram.perform(session::offersFor(*withForm, user.timeline()).at(0));
+        ASSERT_EQ(user.submit(), "");
+        EXPECT_EQ(user.fact("servers"), servers);
+    }
+}
+
+TEST(RingGestures, TheAddButtonContinuesTheLabels) {
+    Driver user("topic ring\nservers a b\nlabel a A\nlabel b B\nlabel c C");
+    user.click("add-node");
+    user.click("add-node");
+    EXPECT_EQ(user.fact("servers"), "a b c D");
+}
+
 TEST(RingGestures, TheAddButtonAsksWhereOnARingThatWasLaidOutByHand) {
     Driver user(placedRing);
     user.click("add-node");

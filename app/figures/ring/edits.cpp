@@ -92,6 +92,9 @@ std::string RingEdits::newServerName(Position position) const {
         const std::string numbered = names[0].substr(0, digit) + written(position);
         if (std::count(names.begin(), names.end(), numbered) == 0) return numbered;
     }
+    // Servers that are shown as A, B and C are followed by D, even if their names are a, b and c.
+    if (!names.empty() && names.back().size() == 1 && setup_->label(names.back()).size() == 1)
+        names.push_back(setup_->label(names.back()));
     while (appearsInLabels(setup_->scenario, nextName(names)))
         names.push_back(nextName(names));
     return nextName(names);
