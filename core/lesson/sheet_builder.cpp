@@ -101,6 +101,10 @@ std::string readItemAnswer(const SheetItem& source, bool isMarking,
     std::string value = expression ? expression->value(run) : "";
     if (value == "true") return "yes";
     if (value == "false") return "no";
+    // A fact has a server's name, but the options may show its label.
+    std::string label = run.setup().label(value);
+    if (std::count(source.options.begin(), source.options.end(), label) > 0)
+        return label;
     return value.empty() ? "none" : value;
 }
 

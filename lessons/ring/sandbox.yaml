@@ -124,13 +124,18 @@ scenarios:
       scheme mod
       hash number
       keys 12
+      label a A
+      label b B
+      label c C
+      label d D
+      label e E
       note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at shares why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
       lookup k5
       expect owner.k5 = c
-      note "For k5, 5 mod 3 = 2. Counting from 0, that is server c." at lookup offer "Add a server" why "Every client numbers the servers in the same order, so all of them get the same answer."
+      note "For k5, 5 mod 3 = 2. Counting from 0, that is server C." at lookup offer "Add a server" why "Every client numbers the servers in the same order, so all of them get the same answer."
       add d
       expect moved = 9 and keys.d = 3
-      note "Adding one server moves 9 of the 12 keys, although server d needs only 3." at shares why "The other six keys move between old servers, which does nothing for the balance."
+      note "Adding one server moves 9 of the 12 keys, although server D needs only 3." at shares why "The other six keys move between old servers, which does nothing for the balance."
       lookup k5
       expect owner.k5 = b
       note "Now 5 mod 4 = 1, so k5 has moved from one old server to another, for no benefit." at lookup try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes."
@@ -147,16 +152,22 @@ scenarios:
       servers a b c
       vnodes 1
       keys 100
+      label a A
+      label b B
+      label c C
+      label e E
+      label f F
+      label g G
       note "Servers come and go, and every key that moves must be copied or fetched again. How many of these 100 keys move?" at "point/c/0" hide slider why "Each server owns the arc that ends at its point."
       add e
       expect moved = 33 and keys.c = 3 and keys.a = 10 and keys.b = 54
-      note "Server e lands on the arc of server c, and takes 33 of its keys. The other servers lose none." at "point/e/0" why "A new point splits exactly one arc."
+      note "Server E lands on the arc of server C, and takes 33 of its keys. The other servers lose none." at "point/e/0" why "A new point splits exactly one arc."
       add f
       expect moved = 20 and keys.e = 13 and keys.c = 3
-      note "Server f splits that arc again. All 20 of its keys come from server e." at "point/f/0" offer "Remove e" why "These keys now reach f before they reach e."
+      note "Server F splits that arc again. All 20 of its keys come from server E." at "point/f/0" offer "Remove E" why "These keys now reach F before they reach E."
       remove e
       expect moved = 13 and keys.c = 16
-      note "Server e leaves, and its 13 keys go to server c. Each change has affected just one arc." at "point/c/0" try "add a server with mod N" "scheme mod" "add g" why "Every key outside that arc still has the same next server clockwise."
+      note "Server E leaves, and its 13 keys go to server C. Each change has affected just one arc." at "point/c/0" try "add a server with mod N" "scheme mod" "add g" why "Every key outside that arc still has the same next server clockwise."
   - name: Load imbalance
     id: load-imbalance
     description: With one point per server, the shares differ widely. Virtual nodes even them out.
@@ -169,17 +180,22 @@ scenarios:
       servers a b c d
       vnodes 1
       keys 1000
+      label a A
+      label b B
+      label c C
+      label d D
+      label e E
       expect keys.b = 451 and keys.d = 47
-      note "With one random point per server, the arcs differ widely. Server b owns 451 keys, and server d only 47." at shares hide tally offer "Add a server" why "Hashing spreads the points at random, not at equal distances."
+      note "With one random point per server, the arcs differ widely. Server B owns 451 keys, and server D only 47." at shares hide tally offer "Add a server" why "Hashing spreads the points at random, not at equal distances."
       add e
       expect keys.b = 451 and keys.c = 25
-      note "A new server relieves only one neighbor, server c. The busiest, server b, keeps all 451 keys." at shares offer "Use 5 points each" why "A new point splits whichever arc it lands on, whether or not that server needs help."
+      note "A new server relieves only one neighbor, server C. The busiest, server B, keeps all 451 keys." at shares offer "Use 5 points each" why "A new point splits whichever arc it lands on, whether or not that server needs help."
       vnodes 5
       expect keys.d = 341 and keys.b = 111
       note "Five **virtual nodes** each help, but the busiest server still owns three times as many keys as the idlest." at shares offer "Use 200 points each" why "Five random arcs are too few to average out."
       vnodes 200
       expect spread < 1.3
-      note "With 200 each, no server is more than 30% above the average." at shares try "remove server a" "remove a" why "Each server owns many small arcs, so the long and short ones average out."
+      note "With 200 each, no server is more than 30% above the average." at shares try "remove server A" "remove a" why "Each server owns many small arcs, so the long and short ones average out."
   - name: Bounded loads
     id: bounded-loads
     description: No server may hold more than 5 of the 20 keys. A key skips any server that is already full when the key is placed.
@@ -193,15 +209,20 @@ scenarios:
       vnodes 3
       scheme bounded
       keys 20
+      label a A
+      label b B
+      label c C
+      label d D
+      label e E
       expect count(keys.* > 5) = 0
       note "A long arc can overload its server. With **bounded loads**, no server may hold more than 5 of these 20 keys." at shares hide slider why "The average is 4 keys, and the bound allows 1.25 times that."
       trace k11
       step
       expect keys.a = 5
-      note "The next point clockwise from k11 belongs to server a, but that server was already full." at "box/a" why "Keys are placed one at a time, and five others reached a first."
+      note "The next point clockwise from k11 belongs to server A, but that server was already full." at "box/a" why "Keys are placed one at a time, and five others reached A first."
       run 20 s
       expect owner.k11 = c
-      note "So k11 continues clockwise to the first server that had room, server c." at "box/c" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
+      note "So k11 continues clockwise to the first server that had room, server C." at "box/c" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
 members: servers
 
 actions:

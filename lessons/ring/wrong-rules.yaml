@@ -503,6 +503,11 @@ rules:
         servers a b c d e
         vnodes 10
         keys 4000
+        label a A
+        label b B
+        label c C
+        label d D
+        label e E
       panels: [shares]
       before: >-
         With 10 points per server, the standard deviation is 28% of the mean. Your rule predicts 7% with 40 points.
@@ -718,15 +723,17 @@ rules:
         servers a b
         vnodes 400
         keys 1000
+        label a A
+        label b B
       panels: [shares]
       before: >-
-        Both servers have weight 1. If we raise server a's weight to 2, your rule gives it 2/2 of the keys and leaves
-        none for server b.
-      title: Server a gets about two thirds
+        Both servers have weight 1. If we raise server A's weight to 2, your rule gives it 2/2 of the keys and leaves
+        none for server B.
+      title: Server A gets about two thirds
       run: |
         weight a 2
         expect share.a > 0.63 and share.a < 0.7
-      after: The total weight is now 3. Server b still has all of its points, so it keeps about a third of the keys.
+      after: The total weight is now 3. Server B still has all of its points, so it keeps about a third of the keys.
 
   - id: ring/weighted-shares/whole-share
     habit: counted a server's whole new share as moved
@@ -742,9 +749,11 @@ rules:
         servers a b
         vnodes 400
         keys 1000
+        label a A
+        label b B
       panels: [shares]
       before: >-
-        Each server has weight 1 and about half of the keys. If we raise server a's weight to 3, your rule predicts that
+        Each server has weight 1 and about half of the keys. If we raise server A's weight to 3, your rule predicts that
         75% of the keys will move.
       title: Only about a quarter of the keys move
       run: |
@@ -752,8 +761,8 @@ rules:
         expect share.a > 0.72 and share.a < 0.78
         expect moved.fraction > 0.22 and moved.fraction < 0.28
       after: >-
-        Server a ends up with about 75% of the keys, but it already had about 50%. Only the difference comes from server
-        b.
+        Server A ends up with about 75% of the keys, but it already had about 50%. Only the difference comes from server
+        B.
 
   - id: ring/weighted-shares/new-points
     habit: counted every key on the new virtual nodes as moved
@@ -770,16 +779,18 @@ rules:
         servers a b
         vnodes 400
         keys 1000
+        label a A
+        label b B
       panels: [shares]
       before: >-
-        If we raise server a's weight from 1 to 3, half of all the points will be new. Your rule predicts that 50% of
+        If we raise server A's weight from 1 to 3, half of all the points will be new. Your rule predicts that 50% of
         the keys will move.
       title: Only about half as many keys move
       run: |
         weight a 3
         expect moved.fraction > 0.22 and moved.fraction < 0.28
       after: >-
-        About half of the keys on the new points were already on server a. Its share grows from about 50% to about 75%,
+        About half of the keys on the new points were already on server A. Its share grows from about 50% to about 75%,
         so roughly 25% of the keys move.
 
   - id: ring/weighted-shares/ratio-to-others
@@ -797,14 +808,17 @@ rules:
         servers a b:2 c:2
         vnodes 400
         keys 1000
+        label a A
+        label b B
+        label c C
       panels: [shares]
-      before: Servers b and c have a combined weight of 4. By your rule, server a gets half the keys at weight 2.
-      title: Server a gets only about a third
+      before: Servers B and C have a combined weight of 4. By your rule, server A gets half the keys at weight 2.
+      title: Server A gets only about a third
       run: |
         weight a 2
         expect share.a > 0.3 and share.a < 0.37
       after: >-
-        All three servers now have weight 2, so each expects 2/6 of the keys. To get half, server a would need a weight
+        All three servers now have weight 2, so each expects 2/6 of the keys. To get half, server A would need a weight
         of 4.
 
   - id: ring/place-bounded/ignore-capacity
@@ -1309,16 +1323,20 @@ rules:
         servers a b c d
         scheme jump
         keys cart maps mail
+        label a A
+        label b B
+        label c C
+        label d D
       panels: [ring]
       before: >-
-        The key `mail` is in bucket 2, on server c. Your rule predicts that it will stay there when server b is removed.
+        The key `mail` is in bucket 2, on server C. Your rule predicts that it will stay there when server B is removed.
       title: A healthy server loses its key
       run: |
         expect owner.mail = c
         remove b
         expect owner.mail = d and owner.maps = c
       after: >-
-        The key `mail` is still in bucket 2, but that bucket is now server d. Server c has become bucket 1 and gets
+        The key `mail` is still in bucket 2, but that bucket is now server D. Server C has become bucket 1 and gets
         `maps` instead.
 
   - id: ring/other-schemes/inherit-keys
@@ -1331,18 +1349,23 @@ rules:
       - for: rendezvous-owners
         let:
           held: each(k, keys, position(k.scores, max(first(k.scores, 4))))
-        each: if(held[item.column] = gone, "e", servers[held[item.column]])
+        each: if(held[item.column] = gone, "E", servers[held[item.column]])
     refutation:
       scenario: |
         topic ring
         servers a b c d
         scheme rendezvous
         keys news
+        label a A
+        label b B
+        label c C
+        label d D
+        label e E
       setup: |
         lookup news
         expect owner.news = c
       panels: [ring]
-      before: Server c has the highest score for `news`. If c fails and e joins, your rule gives the key to e.
+      before: Server C has the highest score for `news`. If C fails and E joins, your rule gives the key to E.
       title: The runner-up gets the key
       run: |
         remove c
@@ -1350,8 +1373,8 @@ rules:
         lookup news
         expect owner.news = b
       after: >-
-        Server b had the second-highest score, and server e does not beat it. Every client therefore looks for `news` on
-        b.
+        Server B had the second-highest score, and server E does not beat it. Every client therefore looks for `news` on
+        B.
 
   - id: ring/other-schemes/lowest-score
     habit: chose the server with the lowest score
@@ -1369,11 +1392,15 @@ rules:
         servers a b c d
         scheme rendezvous
         keys cart
+        label a A
+        label b B
+        label c C
+        label d D
       setup: |
         lookup cart
       panels: [ring]
       before: >-
-        Server c has the lowest score for `cart`. One client follows your rule and writes the key there, and then
+        Server C has the lowest score for `cart`. One client follows your rule and writes the key there, and then
         another client reads it.
       title: The read misses the write
       run: |
@@ -1381,7 +1408,7 @@ rules:
         lookup cart
         expect owner.cart = b
       after: >-
-        The reader asks server b, which has the highest score but never received the write. Every client must rank the
+        The reader asks server B, which has the highest score but never received the write. Every client must rank the
         servers in the same way.
 
   - id: ring/other-schemes/lost-turn
@@ -1402,16 +1429,18 @@ rules:
         scheme maglev
         table-size 7
         key-positions k0=0 k1=1 k2=2 k3=3 k4=4 k5=5 k6=6
+        label e E
+        label h H
       panels: [ring]
       before: >-
-        Server e prefers the entries in the order 4, 1, 5, 2, 6, 3, 0. Server h will join with the order 3, 0, 4, 1, 5,
+        Server E prefers the entries in the order 4, 1, 5, 2, 6, 3, 0. Server H will join with the order 3, 0, 4, 1, 5,
         2, 6. Your rule gives them five entries and two.
       title: The table is as even as possible
       run: |
         add h
         expect keys.e = 4 and keys.h = 3
       after: >-
-        Server e gets four entries, and server h gets three. Because no server loses a turn, their shares differ by at
+        Server E gets four entries, and server H gets three. Because no server loses a turn, their shares differ by at
         most one entry.
 
   - id: ring/other-schemes/next-server
@@ -1422,7 +1451,7 @@ rules:
     lesson: ring/which-scheme
     answers:
       - for: rendezvous-owners
-        when: gone < 4  # The server after d is the new one, which inherit-keys covers.
+        when: gone < 4  # The server after D is the new one, which inherit-keys covers.
         each: if(keys[item.column].scores[gone] = max(keys[item.column].scores), servers[gone + 1], item.answer)
     refutation:
       scenario: |
@@ -1430,18 +1459,22 @@ rules:
         servers a b c d
         scheme rendezvous
         keys news
+        label a A
+        label b B
+        label c C
+        label d D
       setup: |
         lookup news
         expect owner.news = c
       panels: [ring]
-      before: Server c has the highest score for `news`. If c fails, your rule gives the key to d.
+      before: Server C has the highest score for `news`. If C fails, your rule gives the key to D.
       title: The runner-up gets the key
       run: |
         remove c
         lookup news
         expect owner.news = b
       after: >-
-        Server b outscores d, so it gets the key. Each key has its own ranking, which spreads a failed server's load
+        Server B outscores D, so it gets the key. Each key has its own ranking, which spreads a failed server's load
         across the cluster.
 
   - id: ring/build-fingers/count-nodes
