@@ -469,7 +469,7 @@ TEST_F(ReleasedData, Version060KeepsAnAnswerThatWasNotChecked) {
     ASSERT_NE(work, nullptr);
     std::vector<std::string> entered = work->values;
     std::erase(entered, "");
-    EXPECT_THAT(entered, ::testing::ElementsAre("b", "1", "1"));
+    EXPECT_THAT(entered, ::testing::ElementsAre("B", "1", "1"));
     EXPECT_FALSE(work->check);
     EXPECT_FALSE(progressOf(u"balance/least-connections"_s).hasWork());
 }

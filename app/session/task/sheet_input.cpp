@@ -50,8 +50,11 @@ void resumeSheet(TaskState& task, const lesson::Ask& ask, const lesson::GivenAns
     const exercises::Sheet& sheet = *task.work()->sheet;
     const std::string saved = wasChecked ? lesson::answerFrom(ask, last.given).typed : "";
     const exercises::Values values = draft ? *draft : exercises::decode(sheet, saved);
-    for (std::size_t item = 0; item < values.size(); ++item)
-        task.setValue(item, values[item]);
+    // An option may have been saved in another spelling, such as "b" for "B".
+    for (std::size_t at = 0; at < values.size(); ++at) {
+        const exercises::Item& item = sheet.items[at];
+        task.setValue(at, item.options.empty() ? values[at] : normalize(item, values[at]));
+    }
     if (exercises::encode(sheet, values) == saved) task.checkSheet();
 }
 

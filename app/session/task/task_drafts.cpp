@@ -43,6 +43,15 @@ std::string draftContextOf(const PageScreens& screens, const TaskState& task) {
     return draftHash(digest);
 }
 
+// A built-in question gets a new id if its meaning changes, so its draft survives any rewording.
+bool hasStableId(const lesson::Ask* ask, const LessonShelf* shelf,
+                 const std::filesystem::path& draftFile) {
+    if (ask == nullptr || ask->id.empty() || shelf == nullptr) return false;
+    return std::ranges::any_of(shelf->lessons(), [&](const auto& one) {
+        return one->file.embedded && draftFileOf(*shelf, one->lesson.meta.id) == draftFile;
+    });
+}
+
 void restoreAnswer(TaskState& task, const lesson::Ask& ask, const std::string& draft) {
     const lesson::Answer answer = lesson::answerFrom(ask, draft);
     if (ask.kind == lesson::AskKind::number) task.type(answer.typed);
@@ -110,7 +119,8 @@ void TaskDrafts::restore(PageScreens& screens, TaskState& task,
         if (record[draftTask] != task_ || saved_) continue;
         // The next save() deletes a draft that is not restored.
         saved_ = record[textField];
-        if (record[draftContext] == context_) draft = saved_;
+        if (record[draftContext] == context_ || hasStableId(screens.ask(), shelf_, file_))
+            draft = saved_;
     }
     const bool isGiven = !answer_.empty();
     if (isGiven) draft = std::exchange(answer_, {});
