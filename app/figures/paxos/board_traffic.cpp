@@ -246,8 +246,9 @@ private:
 
     // While the requests of a broadcast wait at their proposer, only their text tells them apart.
     GraphMessage withAddress(GraphMessage message, const RowPlace& place) const {
-        const std::string address = "To " + elided(roleLabel(world_, world_.acceptors[place.row]),
-                                                   maxNameWidth / 2, size::small, Weight::bold);
+        const std::string receiver = roleLabel(world_, world_.acceptors[place.row]);
+        if (textWidth(receiver, size::small, Weight::bold) > maxNameWidth / 2) return message;
+        const std::string address = "To " + receiver;
         const Point center = layout_.proposer(place.proposer);
         const bool isBeside = layout_.laneTop(place.proposer, place.column).y == center.y;
         const double room = isBeside ? 2 * (place.lane - center.x) - 1.4 * layout_.proposerRadius
