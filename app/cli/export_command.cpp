@@ -209,6 +209,7 @@ std::optional<SceneList> openSlides(const Arguments& arguments, const publish::O
                       arguments.value("--to"),
                       slides::eachNamed(arguments.value("--each").value_or("")),
                       order.strip};
+    asked.isVideo = isVideo(order.file.format);
     if (const auto frames = arguments.value("--frames")) {
         asked.frames = splitAtCommas(*frames);
         asked.from.reset();

@@ -12,6 +12,7 @@
 #include "lesson/reader.h"
 #include "script/text.h"
 #include "script/words.h"
+#include "slides/cue_slides.h"
 
 namespace lockstep::cli {
 namespace {
@@ -125,8 +126,10 @@ std::vector<Slide> stopsBetween(const Opened& opened, const std::optional<Place>
     return scenes;
 }
 
-std::vector<Slide> stepsBetween(const Opened& opened, Each each, const std::optional<Place>& from,
-                                const std::optional<Place>& to, std::size_t strip) {
+// Without `each`, these are the most important cues.
+std::vector<Slide> stepsBetween(const Opened& opened, std::optional<Each> each,
+                                const std::optional<Place>& from, const std::optional<Place>& to,
+                                std::size_t strip) {
     const auto run = from ? from->run : to ? to->run : opened.run;
     if (to && to->run != run) {
         complainOf("export", "--from and --to are in different runs; select one run with --page");
@@ -140,7 +143,8 @@ std::vector<Slide> stepsBetween(const Opened& opened, Each each, const std::opti
         complainOf("export", "--from is after --to; swap them");
         return {};
     }
-    std::vector<Step> steps = slides::stepsOf(*run, each, start, end);
+    if (!each) return slides::keySlides(run, start, end);
+    std::vector<Step> steps = slides::stepsOf(*run, *each, start, end);
     if (strip > 0) {
         std::vector<Step> chosen;
         for (const std::size_t index : builder::spreadOver(steps.size(), strip))
@@ -283,7 +287,10 @@ std::optional<SceneList> openScenes(const NamedScenes& asked, const Catalog& cat
     }
     if (asked.from && !(from = placeOf("--from", *asked.from, opened))) return std::nullopt;
     if (asked.to && !(to = placeOf("--to", *asked.to, opened))) return std::nullopt;
-    const Each each = asked.each.value_or(opened.stops.empty() ? Each::milestone : Each::stop);
+    std::optional<Each> each = asked.each;
+    if (!each && !opened.stops.empty()) each = Each::stop;
+    // A video plays the whole run, and a strip makes its own choice.
+    if (!each && (asked.isVideo || asked.strip > 0)) each = Each::milestone;
     list.scenes = !asked.frames.empty() ? namedFrames(asked, opened, catalog)
                   : each == Each::stop  ? stopsBetween(opened, from, to)
                                         : stepsBetween(opened, each, from, to, asked.strip);

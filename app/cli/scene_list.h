@@ -18,9 +18,10 @@ struct NamedScenes {
     std::optional<std::string> at;  // one moment; else those between two
     std::optional<std::string> from;
     std::optional<std::string> to;
-    std::optional<slides::Each> each;  // else the stops, and where there are none the milestones
-    std::size_t strip = 0;             // if not 0, only this many are needed, evenly spaced
+    std::optional<slides::Each> each;      // else the stops, or a choice of cues if there are none
+    std::size_t strip = 0;                 // if not 0, only this many are needed, evenly spaced
     std::vector<std::string> frames = {};  // exactly these moments, instead of a range
+    bool isVideo = false;
 };
 
 struct SceneList {

@@ -10,6 +10,7 @@
 #include "figures/picture.h"
 #include "lesson/link.h"
 #include "session/diagram/reflow.h"
+#include "session/playback/cue_table.h"
 #include "slides/unseen_way.h"
 #include "slides/way.h"
 
@@ -115,7 +116,10 @@ bool needsTitleSlide(const Plan& plan, const std::vector<Slide>& all) {
                         plan.text && all.size() > 1;
     // A course pack starts with its first lesson's generated title slide, and still needs its own.
     const bool hasOwn = all.front().isCover() && all.front().view.layout == all.front().layout;
-    return isDeck && !hasOwn && !plan.title.empty();
+    // A scenario, whose notes are not in its run, gives exactly its cues.
+    const bool isScenario = all.front().cues && !all.front().cues->notes().empty() &&
+                            session::notesOf(*all.front().run).empty();
+    return isDeck && !hasOwn && !isScenario && !plan.title.empty();
 }
 
 std::vector<Slide> withTitleSlide(const Plan& plan, std::vector<Slide> all) {

@@ -6,6 +6,8 @@
 #include <algorithm>
 
 #include "builder/document_file.h"
+#include "session/playback/cue_table.h"
+#include "slides/cue_slides.h"
 
 namespace lockstep::publish {
 
@@ -52,22 +54,29 @@ std::vector<slides::Slide> ExportSource::findSlides(Extent extent) {
         return wantsStops ? slides::slidesOf(stops) : handoutOf(stops);
     }
     if (!current_) return {};
-    if (extent == Extent::moment) return {*current_};
+    slides::Slide shown = *current_;
+    if (usesScreenPanels(extent)) shown.view.panels.clear();
+    if (extent == Extent::moment) return {shown};
     if (!copy_) copy_ = builder::copyOfRun(*current_->run);
     if (!copy_) return {};
-    const lesson::RunPosition end{
-        copy_->branch(), copy_->stepCount(),
-        copy_->branches()[static_cast<std::size_t>(copy_->branch())].tipTime};
+    // Drawing slides moves the copy, even to other branches.
+    const BranchInfo branch = copy_->branches()[static_cast<std::size_t>(shown.at.branch)];
+    const lesson::RunPosition end{shown.at.branch, branch.tip, branch.tipTime};
     if (wantsStops) {
+        lesson::View view;
+        view.panels = shown.view.panels;
+        if (shown.cues && !shown.cues->notes().empty())
+            return slides::slidesOfNotes(copy_, shown.cues->notes(), view);
         auto stops = slides::slidesOf(lesson::stopsOf(copy_));
-        if (!stops.empty() || extent == Extent::stops) return stops;
+        return stops.empty() ? slides::keySlides(copy_, {end.branch, 0, Time{}}, end, view) : stops;
     }
     const auto each = extent == Extent::steps ? slides::Each::step : slides::Each::milestone;
     return slides::slidesOf(copy_, stepsOf(*copy_, each, {end.branch, 0, Time{}}, end), end);
 }
 
 std::optional<Step> ExportSource::lastStep() const {
-    return lesson_ ? std::nullopt : std::optional(current_->run->stepCount());
+    if (lesson_) return std::nullopt;
+    return std::ranges::max(current_->run->branches(), {}, &BranchInfo::tip).tip;
 }
 
 std::string ExportSource::title() const {

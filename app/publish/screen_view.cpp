@@ -18,7 +18,6 @@ drawing::Figure asShown(drawing::Figure figure, const slides::Slide& slide, Time
 
 ScreenView screenViewOf(const figures::TopicFigures& topic, const figures::View& view,
                         slides::Slide slide, Time shownTime, bool isSetUp) {
-    slide.view.panels.clear();
     slide.state = view.state;
     return {asShown(buildFigure(topic, slide.run->moment(), view), slide, shownTime, isSetUp),
             topic, slide};

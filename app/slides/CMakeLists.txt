@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Slides and their layout, for the presentation and every export. No Qt.
 add_library(lockstep_slides STATIC
+    cue_slides.cpp
     diagram_check.cpp
     figure_slide.cpp
     html.cpp

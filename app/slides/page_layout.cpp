@@ -113,6 +113,9 @@ struct TitleAndBody {
 // A script's note or a step has no heading, so its first paragraph serves as one. Whatever is too
 // long for a title goes into the body, below the topic's name.
 TitleAndBody separateTitle(const Slide& slide, const drawing::Rect& area) {
+    // The cues that follow a note have its options, but not its title.
+    if (slide.cue && slide.cue->source == session::Cue::Source::note)
+        return {slide.cue->options.title, {}};
     if (slide.view.isUntitled) return {{}, without(slide.blocks, Block::Kind::heading)};
     if (!slide.blocks.empty()) {
         const Block& first = slide.blocks.front();

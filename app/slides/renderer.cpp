@@ -109,7 +109,17 @@ std::vector<drawing::Figure> Renderer::layOut(const Slide& slide, const Placemen
 Placement Renderer::placementOf(std::span<const Slide> slides) {
     if (showsFigure(slides.front())) return figurePlacement(slides.front(), pages_, compose_);
     if (!slides.front().hasDiagram()) return {{}, bodyArea(layout_.size)};
-    if (slides.front().cue) return stagePlacement(layout_.size);
+    if (slides.front().cue) {
+        const auto hasTitle = [](const Slide& one) {
+            return one.cue && !one.cue->options.title.empty();
+        };
+        Placement placement = stagePlacement(layout_.size);
+        if (std::ranges::any_of(slides, hasTitle)) {
+            placement.diagram.y = titleArea(layout_.size).bottom();
+            placement.diagram.height -= placement.diagram.y;
+        }
+        return placement;
+    }
     return choosePlacement(slides, pages_, [this](const Slide& slide, const Placement& placement) {
         return drawDiagram(slide, placement);
     });

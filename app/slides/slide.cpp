@@ -14,6 +14,7 @@
 #include "session/playback/cue_table.h"
 #include "session/presentation/presentation_controller.h"
 #include "session/stage/cue_frame.h"
+#include "slides/cue_slides.h"
 #include "slides/sheet_options.h"
 
 namespace lockstep::slides {
@@ -89,16 +90,6 @@ void setCue(Slide& slide, session::Cue cue) {
     slide.cue = std::move(cue);
 }
 
-Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue) {
-    if (session::mustStaySilent(view)) cue = {.time = cue.time};
-    Slide slide;
-    slide.run = run;
-    slide.at = lesson::positionOf(*run);
-    slide.view = view;
-    setCue(slide, std::move(cue));
-    return slide;
-}
-
 session::Cue cueOfPicture(const Timeline& run, session::CueTable& cues, bool isStepping) {
     session::Cue cue = cues.here(run.time(), isStepping);
     if (!lesson::fitsCallout(cue.sentence)) cue = session::cueOfStep(run, cues.content());
@@ -115,6 +106,16 @@ void restLikePlay(Timeline& run, session::CueTable& cues) {
 }
 
 }  // namespace
+
+Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue) {
+    if (session::mustStaySilent(view)) cue = {.time = cue.time};
+    Slide slide;
+    slide.run = run;
+    slide.at = lesson::positionOf(*run);
+    slide.view = view;
+    setCue(slide, std::move(cue));
+    return slide;
+}
 
 Slide slideOf(const Stop& stop) {
     const bool isEnd = stop.kind == Stop::Kind::end;
@@ -158,7 +159,15 @@ Slide slideOnScreen(const session::Simulation& simulation) {
     const session::Cue* shown = simulation.presenter.cue();
     const std::shared_ptr<Timeline>& run = simulation.run.sharedTimeline();
     const lesson::View view = simulation.flow.view();
-    return shown ? slideOfCue(run, view, *shown) : slideOf(run, view);
+    Slide slide = shown ? slideOfCue(run, view, *shown) : slideOf(run, view);
+    if (!simulation.presenter.speaks()) return slide;
+    // The run's other slides need these, and its timeline has neither.
+    if (const auto* scenario = simulation.sandbox.example(); scenario && view.panels.empty())
+        slide.view.panels = scenario->panels;
+    const session::CueTable& cues = simulation.run.cues();
+    if (simulation.sandbox.followsScenario())
+        slide.cues = std::make_shared<session::CueTable>(*run, cues.content(), cues.notes());
+    return slide;
 }
 
 std::vector<Slide> slidesOf(const std::vector<Stop>& stops) {

@@ -13,6 +13,7 @@ namespace lockstep {
 struct NoteOptions {
     std::string subject;    // the item in the diagram that it is about
     std::string reason;     // the answer to "Why?"
+    std::string title;      // of its slide
     std::string offer;      // what Next calls the script's next action
     std::string condition;  // the run keeps going while this holds
     // Notation that disappears or returns, from this note on.

@@ -12,6 +12,8 @@
 namespace lockstep::script {
 namespace {
 
+constexpr std::size_t maxTitleBytes = 80;
+
 // Exactly one of the three members is set.
 struct NoteKeyword {
     const char* word;
@@ -24,6 +26,7 @@ struct NoteKeyword {
 constexpr NoteKeyword noteKeywords[] = {
     {"at", "at S1", &NoteOptions::subject},
     {"why", "why \"a reason\"", &NoteOptions::reason},
+    {"title", "title \"S1 crashes\"", &NoteOptions::title},
     {"offer", "offer \"Crash the leader\"", &NoteOptions::offer},
     {"while", "while \"leaders = S1\"", &NoteOptions::condition},
     {"beside", "beside main", &NoteOptions::lane},
@@ -62,6 +65,8 @@ std::string setNoteOption(NoteOptions& options, const NoteKeyword& keyword,
         for (const Token& value : values)
             (options.*keyword.list).push_back(value.text);
     }
+    if (options.title.size() > maxTitleBytes)
+        return "the title is too long for a slide; use a few words";
     std::vector<Fault> errors;
     if (keyword.text == &NoteOptions::condition)
         readExpression(options.condition, 1, errors);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 lockstep_test(test_publish
   QT
-  export_choices_test.cpp
+  export_choices_test.cpp scenario_export_test.cpp
   others_test.cpp
   save_test.cpp
   summary_pdf_test.cpp

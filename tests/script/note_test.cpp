@@ -13,7 +13,7 @@ using ::testing::HasSubstr;
 
 constexpr const char* noteWithEveryOption =
     R"(note "S1 is the **leader**." at S1 why "It has \"3 # votes\"." offer "Crash it" )"
-    R"(while "leaders = none" beside main hide term "at" show tally )"
+    R"(title "A leader" while "leaders = none" beside main hide term "at" show tally )"
     R"(try "Two crashes" "crash S1" "crash S2" over auto)";
 
 Note firstNoteOf(const std::string& line) {
@@ -26,6 +26,7 @@ TEST(Notes, HaveTheirOptionsInAnyOrder) {
     EXPECT_EQ(note.text, "S1 is the **leader**.");
     EXPECT_EQ(note.options, (NoteOptions{.subject = "S1",
                                          .reason = "It has \"3 # votes\".",
+                                         .title = "A leader",
                                          .offer = "Crash it",
                                          .condition = "leaders = none",
                                          .hidden = {"term", "at"},

@@ -9,6 +9,7 @@
 #include "lesson/run.h"
 #include "lesson/sandbox.h"
 #include "session/playback/cue_table.h"
+#include "slides/cue_slides.h"
 #include "slides/renderer.h"
 #include "slides/way.h"
 
@@ -109,6 +110,36 @@ TEST_F(CueSlides, ANoteCanStartOverBesideAnotherBranch) {
     EXPECT_THAT(wayBetween(slides[0], slides[1], {}), IsEmpty());
     EXPECT_EQ(findMark(renderer.draw(slides[0]).at(0), "lane-title/main"), nullptr);
     EXPECT_NE(findMark(renderer.draw(slides[1]).at(0), "lane-title/main"), nullptr);
+}
+
+TEST_F(CueSlides, ATitleGoesAboveTheDiagramAndMovesNoNode) {
+    const std::vector<Slide> slides = arranged(slidesOf(lesson::stopsOf(
+        play("topic raft\nnote One.\ncrash S1\nnote \"Two.\" title \"S1 crashes\" at S1\n"))));
+    const drawing::Figure untitled = renderer.draw(slides.at(0)).at(0);
+    const drawing::Figure titled = renderer.draw(slides.at(1)).at(0);
+    EXPECT_EQ(findMark(untitled, "slide-title/1"), nullptr);
+    const drawing::Mark* title = findMark(titled, "slide-title/1");
+    ASSERT_NE(title, nullptr);
+    for (const char* item : {"server/S1", figures::cueCardId})
+        EXPECT_LT(boundsOf(*title).bottom(), boundsOf(*findMark(titled, item)).y) << item;
+    EXPECT_EQ(findMark(titled, "server/S2")->place, findMark(untitled, "server/S2")->place);
+}
+
+TEST_F(CueSlides, ALongRunGivesTwelveSlidesThatIncludeWhatTheUserDid) {
+    std::string script = "topic raft\nseed 23\nrun 600 ms\n";
+    for (const char* server : {"S3", "S1", "S4"})
+        script +=
+            std::string("crash ") + server + "\nrun 900 ms\nrestart " + server + "\nrun 1 s\n";
+    const auto run = play(script);
+    const lesson::RunPosition end = lesson::positionOf(*run);
+    ASSERT_GT(session::CueTable(*run).between(0, end.step).size(), maxKeySlides);
+    const std::vector<Slide> slides = arranged(keySlides(run, {}, end));
+    ASSERT_EQ(slides.size(), maxKeySlides);
+    EXPECT_TRUE(std::ranges::is_sorted(slides, {}, [](const Slide& one) { return one.at.step; }));
+    for (const char* server : {"S3", "S1", "S4"}) {
+        const auto tellsCrash = ::testing::HasSubstr(server + std::string(" crashes"));
+        EXPECT_THAT(slides, ::testing::Contains(::testing::Field(&Slide::title, tellsCrash)));
+    }
 }
 
 TEST_F(CueSlides, AStillHasACalloutUnlessOnlyTheDiagramIsWanted) {

@@ -191,13 +191,26 @@ test('the sandbox copies its diagram and exports its run', async ({ page, contex
     await openRunExport(page);
     const content = page.getByRole('combobox', { name: 'Content' });
     await content.selectOption('All slides');
-    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('Nothing to export');
-    await expect(button(page, 'Download')).toBeDisabled();
+    expectSamePptx(
+        await download(page, 'pptx'),
+        nativeExport(write('run.lockstep', script), 'key.pptx'),
+    );
+
+    await openRunExport(page);
     await content.selectOption('Every step');
     expectSamePptx(
         await download(page, 'pptx'),
         nativeExport(write('run.lockstep', script), 'native.pptx', '--each', 'step'),
     );
+});
+
+test('a scenario exports exactly its sentences', async ({ page }) => {
+    await page.goto('#/sandbox/raft');
+    await openRunExport(page);
+    await page.getByRole('combobox', { name: 'Content' }).selectOption('All slides');
+    const pptx = await download(page, 'pptx');
+    expect(slideCount(pptx)).toBe(12);
+    expect(unzip(pptx).get('ppt/slides/slide2.xml')?.toString()).toContain('election timer');
 });
 
 test('the dialog limits the steps, and remembers the other choices', async ({ page }) => {

@@ -7,6 +7,7 @@
 #include "kernel/characters.h"
 #include "script/recording.h"
 #include "session/library/progress_archive.h"
+#include "session/stage/stage_bar.h"
 #include "web/engine/command_list.h"
 #include "web/engine/coursework.h"
 #include "web/engine/extension.h"
@@ -141,7 +142,9 @@ void Engine::addRunFileRequests() {
     commands_.on<request::OpenRunFile>([this](const auto& request) {
         if (!runFile_) return;
         auto sandbox = std::make_unique<SandboxScreen>(context_);
+        if (!request.scenario.empty()) runFile_->scenario = request.scenario;
         sandbox->openRun(runFile_);
+        if (request.note) session::restoreNote(*sandbox->stages().front(), *request.note);
         // A run without a name is a copy for exporting, which must not be resumed later.
         if (runFile_->fileName.empty()) context_.runs.erase(runFile_->timeline->topic().info().id);
         sandbox->setUp().restore(request.draft);

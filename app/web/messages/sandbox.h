@@ -268,6 +268,8 @@ struct LoadRunFile : Query<std::string> {
 struct RunFile : Query<Nullable<msg::RunFile>> {};
 struct OpenRunFile : Command {
     std::string draft = {};
+    std::string scenario = {};  // that the run began with
+    std::optional<std::size_t> note = {};
 };
 struct Transcript : Query<std::string> {
     std::string script;

@@ -40,7 +40,12 @@ function copySandbox(store: Store, view: SandboxView, engine: Engine): Command[]
     const error = loadRun(engine, { name: view.fileName, script, isChanged });
     if (error) throw new Error(error);
     return [
-        { call: 'openRunFile', draft: view.setUp ? store.query('script', {}) : '' },
+        {
+            call: 'openRunFile',
+            draft: view.setUp ? store.query('script', {}) : '',
+            scenario: view.scenarios[view.scenario ?? -1]?.id ?? '',
+            ...(view.note !== undefined && { note: view.note }),
+        },
         { call: 'tab', name: view.tab },
     ];
 }

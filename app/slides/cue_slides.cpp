@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "slides/cue_slides.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+
+#include "lesson/stops.h"
+#include "session/playback/cue_table.h"
+#include "session/playback/situation.h"
+
+namespace lockstep::slides {
+namespace {
+
+using session::Cue;
+
+// From the most important to the least.
+enum class Importance : std::uint8_t { outcome, action, answer, firstMilestone, first, repeated };
+
+// The indexes of the cues by importance. The first cue of a kind says more than its repetitions.
+std::map<Importance, std::vector<std::size_t>> rankCues(const std::vector<Cue>& cues) {
+    std::map<Importance, std::vector<std::size_t>> ranks;
+    std::set<const void*> toldKinds;
+    std::set<std::string> toldViolations;
+    const auto importanceOf = [&](const Cue& cue) {
+        if (&cue == &cues.back()) return Importance::outcome;
+        if (cue.source == Cue::Source::violation)
+            return toldViolations.insert(cue.sentence).second ? Importance::outcome
+                                                              : Importance::repeated;
+        if (cue.source == Cue::Source::action) return Importance::action;
+        if (cue.source == Cue::Source::answer) return Importance::answer;
+        const void* kind = cue.event ? cue.event->kind : nullptr;
+        if (cue.situation) kind = cue.situation->spec;
+        const bool isMilestone = !cue.label.empty();
+        if (!toldKinds.insert(kind).second)
+            return isMilestone ? Importance::first : Importance::repeated;
+        return isMilestone ? Importance::firstMilestone : Importance::first;
+    };
+    for (std::size_t i = 0; i < cues.size(); ++i)
+        ranks[importanceOf(cues[i])].push_back(i);
+    return ranks;
+}
+
+// A rank that does not fit whole is sampled evenly, ending with its last cue.
+std::vector<Cue> mostImportant(const std::vector<Cue>& cues) {
+    std::set<std::size_t> chosen;
+    for (const auto& [importance, indexes] : rankCues(cues)) {
+        const std::size_t count = std::min(indexes.size(), maxKeySlides - chosen.size());
+        for (std::size_t i = 1; i <= count; ++i)
+            chosen.insert(indexes[i * indexes.size() / count - 1]);
+    }
+    std::vector<Cue> kept;
+    kept.reserve(chosen.size());
+    for (const std::size_t index : chosen)
+        kept.push_back(cues[index]);
+    return kept;
+}
+
+std::vector<Slide> slidesOfCues(const std::shared_ptr<Timeline>& run, const std::vector<Cue>& cues,
+                                const std::shared_ptr<session::CueTable>& table,
+                                const lesson::View& view) {
+    std::vector<Slide> slides;
+    for (const Cue& cue : cues) {
+        lesson::moveTo(*run, {cue.branch, cue.step, cue.time});
+        slides.push_back(slideOfCue(run, view, cue));
+        slides.back().cues = table;
+    }
+    return slides;
+}
+
+}  // namespace
+
+std::vector<Slide> slidesOfNotes(const std::shared_ptr<Timeline>& run,
+                                 const session::PlacedNotes& notes, const lesson::View& view) {
+    std::vector<Cue> cues;
+    cues.reserve(notes.size());
+    for (std::size_t i = 0; i < notes.size(); ++i)
+        cues.push_back(session::cueOfNote(notes, i));
+    const lesson::Sandbox& content = lesson::builtInSandbox(run->topic().info().id);
+    return slidesOfCues(run, cues, std::make_shared<session::CueTable>(*run, content, notes), view);
+}
+
+std::vector<Slide> keySlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
+                             const lesson::RunPosition& to, const lesson::View& view) {
+    lesson::moveTo(*run, to);
+    const auto table = std::make_shared<session::CueTable>(*run);
+    std::vector<Cue> cues;
+    for (const Cue& cue : table->between(from.step, to.step)) {
+        if (cue.sentence.empty() || !lesson::fitsCallout(cue.sentence)) continue;
+        // The run may end before the messages get to where the cue would rest.
+        cues.emplace_back(cue).time = std::min(cue.time, to.time);
+    }
+    if (cues.empty()) return {slideOf(run, view)};
+    return slidesOfCues(run, mostImportant(cues), table, view);
+}
+
+}  // namespace lockstep::slides
