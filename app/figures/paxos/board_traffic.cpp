@@ -9,7 +9,6 @@
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
-#include "figures/kit/obstacles.h"
 #include "figures/kit/partition_line.h"
 #include "figures/paxos/board.h"
 #include "figures/paxos/board_trips.h"
@@ -41,8 +40,7 @@ public:
           board_(scene.board),
           layout_(scene.layout),
           servers_(graphOf(world_, {}, 0)),
-          pointed_(pointedItems(scene.view)),
-          text_(restingTextIn(figure, scene.layout.area)) {}
+          pointed_(pointedItems(scene.view)) {}
 
     void draw() {
         GraphTraffic traffic = liveTrafficOf(
@@ -237,7 +235,7 @@ private:
         trip.path = wayDownLane(place, inRow.from, trip.restingSize.width);
         trip.turn = lengthOf(trip.path);
         trip.path.push_back(inRow.to);
-        trip.start = trip.placeInQueue(place.row, text_);
+        trip.start = trip.placeInQueue(place.row);
         trip.turnTime = trip.message.sent + laneTime(trip.message);
         if (scene_.showsBallots() && restsAt(trip.message.sent)) {
             trip.message.chip = addressed.chip;
@@ -463,7 +461,6 @@ private:
     const BoardLayout& layout_;
     const NodeGraph servers_;
     const std::vector<ItemId> pointed_;
-    const std::vector<Rect> text_;
     NodeGraph lanes_{};
     std::map<std::pair<std::size_t, std::size_t>, Flight> ways_;  // by their ends in `lanes_`
     std::map<MessageId, protocol::Message> bodies_;

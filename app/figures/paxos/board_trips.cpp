@@ -179,18 +179,14 @@ Size Trip::size() const {
     return message.chip.ink ? message.chip.size() : Size{headSize, headSize};
 }
 
-double Trip::placeInQueue(std::size_t places, const std::vector<Rect>& text) const {
+double Trip::placeInQueue(std::size_t places) const {
     double covered = 0;
-    const auto isCovered = [&](const Rect& one) {
-        return overlap(one, bodyAt(*this, covered, restingSize));
-    };
-    // Otherwise, the last message would find room only ahead of faster ones.
-    while (covered < turn && std::ranges::any_of(text, isCovered))
-        covered += searchPitch;
     for (; places > 0; --places) {
         const Rect behind = bodyAt(*this, covered, restingSize);
         while (covered < turn && overlap(bodyAt(*this, covered, restingSize), behind))
             covered += searchPitch;
+        // The others differ in width, so their places are rounded differently.
+        covered += searchPitch;
     }
     return std::min(covered, turn);
 }

@@ -19,7 +19,7 @@ struct Trip {
 
     Size size() const;
     // The start of a message that waits this many places ahead of one at the path's beginning.
-    double placeInQueue(std::size_t places, const std::vector<Rect>& text) const;
+    double placeInQueue(std::size_t places) const;
 };
 
 // Draws the messages in flight, apart from each other and from text. Their labels go into
