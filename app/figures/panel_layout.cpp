@@ -184,11 +184,12 @@ PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, Size space,
         first = around(first.center(), {width, first.height});
         return tall;
     }
-    // On a small stage, a band would flatten it, so it moves aside for one gutter.
+    // On a small stage, a band would flatten it, so it moves aside for one gutter. That is on the
+    // left, where a grid has the nodes that head its rows.
     if (const double width = first.width - gutter / tall.scale;
         aspect <= widestTallPanel && panels.size() == 1 && layout.spareHeight < band &&
         width >= first.height) {
-        first.width = width;
+        first = {first.right() - width, first.y, width, first.height};
         return tall;
     }
     const double top = std::clamp(layout.spareHeight, 0.0, band);

@@ -27,7 +27,8 @@ export async function openPath(store: Store, path: string): Promise<FigureSessio
     const [kind, name = ''] = path.split('/');
     if (kind === 'run') {
         const parent = { link: `#/${path}`, label: 'Sandbox' };
-        return openSource(store, { script: await unpackScript(name) }, { link, parent });
+        const run = { script: await unpackScript(name), scenario: '' };
+        return openSource(store, run, { link, parent });
     }
     if (kind !== 'my') return openSource(store, { id: path }, { link });
     const entry = entryState();
