@@ -248,16 +248,15 @@ private:
     GraphMessage withAddress(GraphMessage message, const RowPlace& place) const {
         const std::string receiver = roleLabel(world_, world_.acceptors[place.row]);
         if (textWidth(receiver, size::small, Weight::bold) > maxNameWidth / 2) return message;
-        const std::string address = "To " + receiver;
         const Point center = layout_.proposer(place.proposer);
         const bool isBeside = layout_.laneTop(place.proposer, place.column).y == center.y;
         const double room = isBeside ? 2 * (place.lane - center.x) - 1.4 * layout_.proposerRadius
                                      : layout_.grid.width / 3;
-        std::string value = std::exchange(message.chip.text, address);
+        std::string value = std::exchange(message.chip.text, "To " + receiver);
         if (value.ends_with("…")) value.clear();
         if (!message.chip.ink) message.chip.ink = Ink::follower;
         const std::string name = message.label.text + (value.empty() ? "" : ' ' + value);
-        nameOnChip(message, {address + ": " + name}, room);
+        nameOnChip(message, {message.chip.text + ": " + name}, room);
         if (!value.empty() && !message.label.empty())
             message.label = message.label + ' ' + revealing(valueFact, value, "?");
         return message;
