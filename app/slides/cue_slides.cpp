@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <span>
 
 #include "lesson/stops.h"
 #include "session/playback/cue_table.h"

@@ -233,7 +233,7 @@ private:
         if (scene_.showsBallots())
             trip.restingSize.width = std::max(trip.size().width, addressed.chip.size().width);
         trip.path = wayDownLane(place, inRow.from, trip.restingSize.width);
-        trip.turn = lengthOf(trip.path);
+        trip.turn = lengthOfWay(trip.path);
         trip.path.push_back(inRow.to);
         trip.start = trip.placeInQueue(place.row);
         trip.turnTime = trip.message.sent + laneTime(trip.message);

@@ -41,13 +41,13 @@ double coveredAt(const Trip& trip, drawing::Time time) {
     if (time <= message.sent) return trip.start;
     if (time < trip.turnTime)
         return std::lerp(trip.start, trip.turn, shareOf(time, message.sent, trip.turnTime));
-    return std::lerp(trip.turn, lengthOf(trip.path), shareOf(time, trip.turnTime, message.due));
+    return std::lerp(trip.turn, lengthOfWay(trip.path), shareOf(time, trip.turnTime, message.due));
 }
 
 // Takes the free place that is nearest to the message's own at that time, preferably behind it.
 std::optional<double> reserve(const Trip& trip, drawing::Time time, double least,
                               std::vector<Rect>& taken) {
-    const double most = std::max(least, lengthOf(trip.path) - searchPitch);
+    const double most = std::max(least, lengthOfWay(trip.path) - searchPitch);
     const double wanted = std::clamp(coveredAt(trip, time), least, most);
     const Size size = time == trip.message.sent ? trip.restingSize : trip.size();
     for (double gap = 0; wanted - gap >= least || wanted + gap <= most; gap += searchPitch) {
@@ -89,7 +89,8 @@ Waypoints waypointsAlong(const Polyline& path, const std::vector<Checkpoint>& sc
 
 // Through the reserved places, and on to the end of the path.
 Waypoints flightOf(const Trip& trip, std::vector<Checkpoint> schedule) {
-    schedule.push_back({std::max(trip.message.due, schedule.back().time + 1), lengthOf(trip.path)});
+    schedule.push_back(
+        {std::max(trip.message.due, schedule.back().time + 1), lengthOfWay(trip.path)});
     const auto later = std::ranges::lower_bound(schedule, trip.turnTime, {}, &Checkpoint::time);
     if (later != schedule.begin() && later != schedule.end() && later->time > trip.turnTime) {
         const double covered = std::min(trip.turn, later->covered);
@@ -168,13 +169,6 @@ bool followMessage(Mark& label, const Flight& message) {
 
 }  // namespace
 
-double lengthOf(const Polyline& path) {
-    double length = 0;
-    for (std::size_t i = 1; i < path.size(); ++i)
-        length += distance(path[i - 1], path[i]);
-    return length;
-}
-
 Size Trip::size() const {
     return message.chip.ink ? message.chip.size() : Size{headSize, headSize};
 }
@@ -198,7 +192,7 @@ void addTrips(Figure& figure, std::vector<Trip> trips, GraphTraffic& traffic, Ke
     });
     // The message that is due first has the right of way, and then the one that is ahead.
     std::ranges::stable_sort(trips, {}, [](const Trip& trip) {
-        const double length = lengthOf(trip.path);
+        const double length = lengthOfWay(trip.path);
         return std::pair(trip.message.due,
                          trip.message.sharesLabelAtReceiver ? length - trip.turn : -trip.turn);
     });
@@ -237,7 +231,7 @@ void followTrips(Figure& figure, const std::vector<Trip>& trips, bool isAtRest) 
         if (own == figure.marks.end()) continue;
         if (trip.message.state == GraphMessage::State::delivered) {
             Waypoints jump = waypointsAlong(trip.path, {{figure.time, coveredAt(trip, figure.time)},
-                                                        {figure.time, lengthOf(trip.path)}});
+                                                        {figure.time, lengthOfWay(trip.path)}});
             jump.push_back({own->place, figure.time});
             own->flight = flightThrough(jump);
         } else if (const auto label = std::ranges::find(figure.marks, own->id, &Mark::of);

@@ -3,10 +3,9 @@
 #pragma once
 
 #include "figures/kit/node_graph.h"
+#include "figures/kit/token_way.h"
 
 namespace lockstep::figures::paxos {
-
-double lengthOf(const Polyline& path);
 
 struct Trip {
     GraphMessage message;

@@ -42,24 +42,18 @@ ScenarioScript scenarioScriptOf(const script::Script& source) {
     return ScenarioScript(std::move(commands));
 }
 
-void moveTo(Timeline& timeline, int branch, Step step, Time time) {
-    timeline.switchTo(branch, 0);
-    timeline.seek(step);
-    timeline.wait(time);
-}
-
 // Whether `run` is in the same state as `written` at each of its notes. It keeps its position.
 bool agreesAtNotes(Timeline& run, Timeline& written, const PlacedNotes& notes) {
     const std::vector<BranchInfo> branches = run.branches();
-    const Timeline::Savepoint before = run.savepoint();
+    const lesson::RunPosition before = lesson::positionOf(run);
     const bool agrees = std::ranges::all_of(notes, [&](const PlacedNote& note) {
         const auto branch = static_cast<std::size_t>(note.branch);
         if (branch >= branches.size() || note.step > branches[branch].tip) return false;
         for (Timeline* timeline : {&run, &written})
-            moveTo(*timeline, note.branch, note.step, {});
+            lesson::moveTo(*timeline, {note.branch, note.step, {}});
         return run.world().digest() == written.world().digest();
     });
-    moveTo(run, before.branch, before.step, before.time);
+    lesson::moveTo(run, before);
     return agrees;
 }
 
