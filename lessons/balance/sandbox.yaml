@@ -15,39 +15,39 @@ scenarios:
       service 300 ms
       branch "Round robin"
       run until queue.A >= 10 and finished = 9
-      note "Six requests arrive each second, but one server finishes only about three. Each dot is a request, and turns red as it waits." at A hide balancer algorithm scores capacity shares speed latency offer "Add two servers" why "Six requests arrive each second, but at 300 ms each, the server finishes only 3.3."
+      note "Six requests arrive each second, but one server finishes only about three. Each dot is a request, and turns red as it waits." at A hide balancer algorithm scores capacity shares speed latency offer "Add two servers" title "One server cannot keep up" why "Six requests arrive each second, but at 300 ms each, the server finishes only 3.3."
       add B
       add C
       run until picks.C = 1
-      note "A **load balancer** spreads the new requests across three servers, so A's old queue can drain." at balancer show balancer hide rates why "Clients use one address, and the load balancer picks a server for each request."
+      note "A **load balancer** spreads the new requests across three servers, so A's old queue can drain." at balancer show balancer hide rates title "A load balancer spreads the requests" why "Clients use one address, and the load balancer picks a server for each request."
       run until picks.B = 10
-      note "**Round robin** takes turns: A, B, C, then A again. B got this request, so C is next." at score/B show algorithm scores why "It remembers only its last pick, which makes it simple and fast."
+      note "**Round robin** takes turns: A, B, C, then A again. B got this request, so C is next." at score/B show algorithm scores title "Round robin takes turns" why "It remembers only its last pick, which makes it simple and fast."
       run until picks.B = picks.C and count(queue.* = 0) = 3
-      note "Each server keeps up with its third. What happens if B slows down? Try it." at B show rates capacity speed hide scores offer "Slow B down" why "Each server gets two requests a second, which is less than it can finish."
+      note "Each server keeps up with its third. What happens if B slows down? Try it." at B show rates capacity speed hide scores offer "Slow B down" title "Each server keeps up" why "Each server gets two requests a second, which is less than it can finish."
       slow B x3
       run until queue.B >= 8 and active.C = 0
       expect queue.A = 0 and queue.C = 0
-      note "Slow B still gets every third request. Its queue keeps growing, even while C is idle." at B hide capacity why "Round robin only counts turns. It never looks at how busy a server is."
+      note "Slow B still gets every third request. Its queue keeps growing, even while C is idle." at B hide capacity title "Slow B's queue keeps growing" why "Round robin only counts turns. It never looks at how busy a server is."
       run 10 s
       go server.slowed
       branch "Counting requests"
       policy least-connections
       run until requests = 52 and active.C = 0
       expect active.A = 1 and active.B = 2
-      note "**Least connections** counts each server's **open**, or unfinished, requests. The next request goes to the server with the fewest." at score/C over show scores hide rates why "It needs no reports from the servers, because every request and every reply passes through it."
+      note "**Least connections** counts each server's **open**, or unfinished, requests. The next request goes to the server with the fewest." at score/C over show scores hide rates title "Least connections counts open requests" why "It needs no reports from the servers, because every request and every reply passes through it."
       run until requests = 53
       expect active.C = 1
-      note "C had no open requests, so it gets the new one. Slow B is passed over." at C why "If several servers have the same count, they take turns."
+      note "C had no open requests, so it gets the new one. Slow B is passed over." at C title "C gets the new request" why "If several servers have the same count, they take turns."
       run until active.A = 0
       expect active.B = 2
-      note "Each reply lowers a count. B replies slowly, so its count stays high and it gets fewer requests." at B why "The load balancer never measures speed. The counts alone steer requests away from a slow server."
+      note "Each reply lowers a count. B replies slowly, so its count stays high and it gets fewer requests." at B title "Slow B gets fewer requests" why "The load balancer never measures speed. The counts alone steer requests away from a slow server."
       go server.slowed
       branch "Least connections"
       policy least-connections
-      note "Both balancers get the same requests, and B is slow in both. How long will clients wait?" at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" why "Arrival times do not depend on the algorithm, so only the picks differ."
+      note "Both balancers get the same requests, and B is slow in both. How long will clients wait?" at B over beside "Round robin" hide algorithm scores speed while "dial.policy = least-connections" title "Two balancers, the same requests" why "Arrival times do not depend on the algorithm, so only the picks differ."
       run until requests = 131
       expect queue.B < 3
-      note "Sending B less cuts **latency**, each request's wait." at latency beside "Round robin" show shares latency try "slow A too" "slow A x3" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
+      note "Sending B less cuts **latency**, each request's wait." at latency beside "Round robin" show shares latency try "slow A too" "slow A x3" title "Sending B less cuts latency" why "It puts A's and C's spare capacity to use. Each bar is the latency of one reply, including its wait in the queue."
   - name: Weighted servers
     id: weighted-servers
     description: Server A is three times as fast as the others. Smooth weighted round robin gives it three of every five requests.
@@ -64,30 +64,30 @@ scenarios:
       given A speed=3
       run 18 s
       expect queue.A = 0 and queue.B > 5 and queue.C > 5
-      note "A is three times as fast as B and C. With equal turns, B and C fall behind while A has time to spare." at A hide shares speed weights why "Together, the servers could finish 5.6 requests a second, and only 4.5 arrive."
+      note "A is three times as fast as B and C. With equal turns, B and C fall behind while A has time to spare." at A hide shares speed weights title "Equal turns, unequal servers" why "Together, the servers could finish 5.6 requests a second, and only 4.5 arrive."
       go 0
       branch "Weighted round robin"
       policy smooth-weighted-round-robin
       expect current.A = 0 and current.B = 0 and current.C = 0
-      note "**Weighted round robin** gives each server a **weight** to match its capacity, and a score that starts at 0." at A over show weights hide rates latency why "An operator sets the weights. This is the smooth version of the algorithm, which nginx uses."
+      note "**Weighted round robin** gives each server a **weight** to match its capacity, and a score that starts at 0." at A over show weights hide rates latency title "Each server gets a weight" why "An operator sets the weights. This is the smooth version of the algorithm, which nginx uses."
       run until requests = 1
       expect picks = A
-      note "For each request, every score grows by its server's weight. The highest score wins: A." at score/A why "A score measures how far a server has fallen behind its share of the requests."
+      note "For each request, every score grows by its server's weight. The highest score wins: A." at score/A title "The highest score wins" why "A score measures how far a server has fallen behind its share of the requests."
       run until requests = 2
       expect picks = A B
-      note "A winner pays the total weight, 5, so A fell to −2. Now B ties with C, and comes first." at score/B why "Each pick adds 5 to the scores and subtracts 5, so their sum returns to 0."
+      note "A winner pays the total weight, 5, so A fell to −2. Now B ties with C, and comes first." at score/B title "A winner pays the total weight" why "Each pick adds 5 to the scores and subtracts 5, so their sum returns to 0."
       run until requests = 3
       expect picks = A B A
-      note "A gains 3 each time, so it is soon ahead again." at score/A why "The higher a server's weight, the sooner it recovers from a win."
+      note "A gains 3 each time, so it is soon ahead again." at score/A title "A is ahead again" why "The higher a server's weight, the sooner it recovers from a win."
       run until requests = 4
       expect picks = A B A C
-      note "C has gained 1 four times without paying, so its turn has come." at score/C why "A score keeps growing until its server wins, so no server is left out."
+      note "C has gained 1 four times without paying, so its turn has come." at score/C title "C gets its turn" why "A score keeps growing until its server wins, so no server is left out."
       run until requests = 5
       expect picks = A B A C A and current.A = 0 and current.B = 0 and current.C = 0
-      note "Once A pays, all scores are 0 again. The cycle A, B, A, C, A repeats." at score/A why "Sending A, A, A, B, C would give the same shares, but A's requests would come in bursts."
+      note "Once A pays, all scores are 0 again. The cycle A, B, A, C, A repeats." at score/A title "The cycle repeats" why "Sending A, A, A, B, C would give the same shares, but A's requests would come in bursts."
       run 17 s
       expect count(queue.* >= 3) = 0
-      note "With shares that match their speeds, all three keep up and latency stays low. But fixed weights cannot adapt to a slowdown." at latency show shares latency try "slow A down" "slow A x3" why "Weights describe the capacity that you expect. Least connections reacts to the load that it sees."
+      note "With shares that match their speeds, all three keep up and latency stays low. But fixed weights cannot adapt to a slowdown." at latency show shares latency try "slow A down" "slow A x3" title "All three servers keep up" why "Weights describe the capacity that you expect. Least connections reacts to the load that it sees."
   - name: A server fails fast
     id: a-server-crashes
     description: A crashed server refuses requests at once, so least connections sends it more of them, until health checks remove it.
@@ -107,23 +107,23 @@ scenarios:
       max-fails 0
       run until requests = 13
       expect count(active.* = 1) = 3
-      note "Least connections assumes that a server with few requests has room for more. Now click B to crash it." at B hide rates shares speed latency offer "Crash B" why "Each of these servers can work on three requests at once. The load balancer is set to ignore failed requests."
+      note "Least connections assumes that a server with few requests has room for more. Now click B to crash it." at B hide rates shares speed latency offer "Crash B" title "What least connections assumes" why "Each of these servers can work on three requests at once. The load balancer is set to ignore failed requests."
       crash B
       run until failed.B = 2
       expect active.B = 0
-      note "B refuses each request at once. It **fails fast**, so its count stays at 0." at B why "An error ends a request just as a successful reply does, only sooner."
+      note "B refuses each request at once. It **fails fast**, so its count stays at 0." at B title "B fails fast" why "An error ends a request just as a successful reply does, only sooner."
       run until requests = 45
       expect failed.B > 20
-      note "Broken B always looks idle, so it attracts most of the traffic. All of those requests fail." at B show shares offer "Add health checks" why "Round robin would lose only a third. A server that swallows traffic like this is called a black hole."
+      note "Broken B always looks idle, so it attracts most of the traffic. All of those requests fail." at B show shares offer "Add health checks" title "Broken B attracts the traffic" why "Round robin would lose only a third. A server that swallows traffic like this is called a black hole."
       health-check 1 s
       run 1 s
       expect health.B = up
-      note "A **health check** tests each server every second. B fails its first, but one failure could be a glitch." at B why "Removing a server after a single missed check would make it flap in and out of the pool."
+      note "A **health check** tests each server every second. B fails its first, but one failure could be a glitch." at B title "B fails its first health check" why "Removing a server after a single missed check would make it flap in and out of the pool."
       run until health.B = checked-down
-      note "After three failed checks in a row, the balancer takes B out of rotation." at B why "More frequent checks or a lower threshold would find a crash sooner, at the risk of false alarms."
+      note "After three failed checks in a row, the balancer takes B out of rotation." at B title "B is taken out of rotation" why "More frequent checks or a lower threshold would find a crash sooner, at the risk of false alarms."
       run 8 s
       expect health.B = checked-down and active.B = 0
-      note "A and C now share the traffic, and no more requests fail. The checks continue, so B can return." at B try "restart B" "restart B" why "This works only because A and C have enough spare capacity for B's share."
+      note "A and C now share the traffic, and no more requests fail. The checks continue, so B can return." at B try "restart B" "restart B" title "A and C share the traffic" why "This works only because A and C have enough spare capacity for B's share."
   - name: Power of two choices
     id: power-of-two-choices
     leads-to-course: yes
@@ -141,22 +141,22 @@ scenarios:
       arrivals 7.5
       service 900 ms
       run until requests = 20
-      note "With many balancers, none knows every server's load. The simplest answer is to pick a server at random." at balancer hide rates shares speed latency while "dial.policy = random" why "If they all used the same outdated counts, they would all rush to the same server. One balancer is shown here."
+      note "With many balancers, none knows every server's load. The simplest answer is to pick a server at random." at balancer hide rates shares speed latency while "dial.policy = random" title "Picking a server at random" why "If they all used the same outdated counts, they would all rush to the same server. One balancer is shown here."
       run until requests = 147
       expect active.C = 6 and active.H = 6 and active.D = 0 and active.G = 0 and overall.p99 > 5 s
-      note "The servers are identical, but luck is uneven. C and H have long queues, while D and G are idle." at H show latency why "A random pick is as likely to hit the busiest server as an idle one."
+      note "The servers are identical, but luck is uneven. C and H have long queues, while D and G are idle." at H show latency title "Identical servers, uneven queues" why "A random pick is as likely to hit the busiest server as an idle one."
       go 0
       branch "Two random choices"
       policy two-choices
       run until requests = 16
       expect active.H = 2 and active.B = 1
-      note "Now the balancer picks two servers at random, here B and H. The less busy one gets the request." at B over hide latency why "It needs the load of only two servers, however large the pool is."
+      note "Now the balancer picks two servers at random, here B and H. The less busy one gets the request." at B over hide latency title "The less busy of two wins" why "It needs the load of only two servers, however large the pool is."
       run until requests = 29
       expect active.H = 0 and active.D = 2 and active.A = 2
-      note "This pair, A and D, misses idle H. But it still avoids the busier of the two." at D why "A long queue grows only if the other server in the pair is at least as busy, which is rare."
+      note "This pair, A and D, misses idle H. But it still avoids the busier of the two." at D title "This pair misses idle H" why "A long queue grows only if the other server in the pair is at least as busy, which is rare."
       run until requests = 147
       expect count(active.* > 3) = 0 and overall.p99 < 2500 ms
-      note "The worst latency is more than halved. This is the **power of two choices**." at latency show latency try "compare three" "choices 3" why "The requests were the same. The second choice makes long queues exponentially rarer. A third helps much less."
+      note "The worst latency is more than halved. This is the **power of two choices**." at latency show latency try "compare three" "choices 3" title "The power of two choices" why "The requests were the same. The second choice makes long queues exponentially rarer. A third helps much less."
   - name: Least connections
     id: least-connections
     description: Server B is three times as slow as the others, and the load balancer picks the server with the fewest open requests.
@@ -173,14 +173,14 @@ scenarios:
       arrivals 6
       service 150..450 ms
       given B slow=3
-      note "B is three times as slow as the others. **Least connections** picks the server with the fewest open requests." at balancer hide shares latency while "dial.policy = least-connections" why "The load balancer cannot see a server's speed, but it can count the requests that have not finished."
+      note "B is three times as slow as the others. **Least connections** picks the server with the fewest open requests." at balancer hide shares latency while "dial.policy = least-connections" title "Picking the least busy server" why "The load balancer cannot see a server's speed, but it can count the requests that have not finished."
       run 12 s
       expect picks.B < picks.A and picks.B < picks.C and queue.B < 3
-      note "Slow B gets the fewest requests, so its queue stays short." at B show shares offer "Speed B up" why "A slow server keeps its requests open longer, so it is less often the least busy."
+      note "Slow B gets the fewest requests, so its queue stays short." at B show shares offer "Speed B up" title "Slow B gets the fewest requests" why "A slow server keeps its requests open longer, so it is less often the least busy."
       slow B x1
       run 8 s
       expect count(queue.* >= 3) = 0
-      note "Once B recovers, its share returns. Nobody had to change a setting." at B show latency try "use stale counts" "flaw stale-counts on" why "B's requests finish sooner again, so it is the least busy as often as the others."
+      note "Once B recovers, its share returns. Nobody had to change a setting." at B show latency try "use stale counts" "flaw stale-counts on" title "B's share returns" why "B's requests finish sooner again, so it is the least busy as often as the others."
   - name: A backup server
     id: a-backup-server
     description: Servers A and B crash. Once health checks find them down, the backup server C takes over.
@@ -198,15 +198,15 @@ scenarios:
       health-check 1 s
       fall 2
       given C backup=yes
-      note "C is a **backup**. It gets no requests while a primary server, A or B, is available." at C hide rates shares speed latency offer "Crash A" why "A backup is often a smaller server or a static error page, so it is kept as a last resort."
+      note "C is a **backup**. It gets no requests while a primary server, A or B, is available." at C hide rates shares speed latency offer "Crash A" title "C is a backup" why "A backup is often a smaller server or a static error page, so it is kept as a last resort."
       crash A
       run until health.A = checked-down
       expect picks.C = 0
-      note "Health checks take A out of rotation. B is still available, so C stays on standby." at C offer "Crash B" why "One healthy primary server is enough to keep the backup unused."
+      note "Health checks take A out of rotation. B is still available, so C stays on standby." at C offer "Crash B" title "A is out, but C waits" why "One healthy primary server is enough to keep the backup unused."
       crash B
       run until picks.C >= 1
       expect health.B = checked-down
-      note "Both primary servers have failed their health checks, so backup C takes the traffic." at C try "restart A" "restart A" why "The load balancer uses a backup only when it knows that no primary server is available."
+      note "Both primary servers have failed their health checks, so backup C takes the traffic." at C try "restart A" "restart A" title "Backup C takes the traffic" why "The load balancer uses a backup only when it knows that no primary server is available."
   - name: Sticky sessions
     id: sticky-sessions
     description: Source hash sends each client's requests to the same server, however busy that server is.
@@ -222,12 +222,12 @@ scenarios:
       clients 5
       arrivals 4
       service 150..450 ms
-      note "A client's session lives on one server, so all of its requests must go there. These are **sticky sessions**." at balancer hide shares speed latency why "Any other server would not know the client's login or shopping cart."
+      note "A client's session lives on one server, so all of its requests must go there. These are **sticky sessions**." at balancer hide shares speed latency title "A session lives on one server" why "Any other server would not know the client's login or shopping cart."
       run until requests = 1
-      note "**Source hash** divides the hash of the client's address by 3. The remainder picks the server." at balancer why "An address keeps its remainder until the number of servers changes, so the load balancer needs no table of sessions."
+      note "**Source hash** divides the hash of the client's address by 3. The remainder picks the server." at balancer title "Source hash picks the server" why "An address keeps its remainder until the number of servers changes, so the load balancer needs no table of sessions."
       run until requests = 38
       expect share.B > 0.5
-      note "Each client keeps its server, but B gets more than half of the requests. Hashing ignores load." at B show shares try "slow B down" "slow B x3" why "With only five clients, several can easily hash to the same server."
+      note "Each client keeps its server, but B gets more than half of the requests. Hashing ignores load." at B show shares try "slow B down" "slow B x3" title "Hashing ignores load" why "With only five clients, several can easily hash to the same server."
 actions:
   - verb: request
     label: Send a request

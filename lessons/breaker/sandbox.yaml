@@ -30,16 +30,16 @@ scenarios:
       disable
       run 500 ms
       expect calls != none and checkouts-running = 0
-      note "To show a product page, the shop calls its Reviews service. Each call occupies one of six **threads** until the response arrives." at caller hide states history sliders total fallback why "A thread that is waiting for a response can do nothing else."
+      note "To show a product page, the shop calls its Reviews service. Each call occupies one of six **threads** until the response arrives." at caller hide states history sliders total fallback title "Each call occupies a thread" why "A thread that is waiting for a response can do nothing else."
       run 1 s
       expect checkouts-running = 1
-      note "A checkout ($) needs one of the same threads, but it never calls Reviews." at caller offer "Make Reviews hang" why "All of the shop's requests share one pool of threads."
+      note "A checkout ($) needs one of the same threads, but it never calls Reviews." at caller offer "Make Reviews hang" title "Checkouts need the same threads" why "All of the shop's requests share one pool of threads."
       run 500 ms
       expect checkouts-failed = 0
       service 1000 s
       run 5200 ms
       expect busy-threads = 6 and checkouts-running = 0 and checkouts-failed > 0 and failed > 0
-      note "Calls to Reviews hang until a 3 s **timeout**, and fill every thread. So even checkouts fail: a **cascading failure**." at caller show total while "dial.service = 1000 s" why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
+      note "Calls to Reviews hang until a 3 s **timeout**, and fill every thread. So even checkouts fail: a **cascading failure**." at caller show total while "dial.service = 1000 s" title "A cascading failure" why "Eight calls a second, each waiting for 3 s, would need 24 threads. The shop has six."
       run 7300 ms
       service 200 ms
       run 7 s
@@ -50,35 +50,35 @@ scenarios:
       service 1000 s
       run 3380 ms
       expect state = closed and failures = 2
-      note "A **circuit breaker** stops calls to a failing service. While **closed**, it lets calls through and counts failures." at gate over hide timeout beside "With only a timeout" why "The breaker is code inside the shop. It counts errors and timeouts in a row, and a success resets the count."
+      note "A **circuit breaker** stops calls to a failing service. While **closed**, it lets calls through and counts failures." at gate over hide timeout beside "With only a timeout" title "A closed breaker counts failures" why "The breaker is code inside the shop. It counts errors and timeouts in a row, and a success resets the count."
       run until state = open
       run 1500 ms
       expect state = open and rejected > 0
-      note "The third failure **trips** the breaker, which opens like a switch. New calls **fail fast** instead of holding threads." at gate beside "With only a timeout" why "As in an electrical circuit, open means that nothing gets through. Calls that were already sent must still time out."
+      note "The third failure **trips** the breaker, which opens like a switch. New calls **fail fast** instead of holding threads." at gate beside "With only a timeout" title "The breaker trips" why "As in an electrical circuit, open means that nothing gets through. Calls that were already sent must still time out."
       run until calls = none and checkouts-running = 1
       expect state = open and fallbacks > 0 and checkouts-failed = 4
-      note "Reviews still hangs, but checkouts find free threads again. Product pages show cached reviews as a **fallback**." at caller show fallback beside "With only a timeout" why "A rejected call releases its thread at once. Reviews also gets no load while it recovers."
+      note "Reviews still hangs, but checkouts find free threads again. Product pages show cached reviews as a **fallback**." at caller show fallback beside "With only a timeout" title "Checkouts find free threads again" why "A rejected call releases its thread at once. Reviews also gets no load while it recovers."
       run until state = half-open
       run 150 ms
       expect state = half-open and probes = 1
-      note "After 5 s, the breaker becomes **half-open**. It lets one call, the **probe**, test Reviews." at gate beside "With only a timeout" why "Only a real call can show whether Reviews is back. The other calls still fail fast, so just one thread is at risk."
+      note "After 5 s, the breaker becomes **half-open**. It lets one call, the **probe**, test Reviews." at gate beside "With only a timeout" title "A probe tests Reviews" why "Only a real call can show whether Reviews is back. The other calls still fail fast, so just one thread is at risk."
       run until state = open
       run 150 ms
       expect openings = 2
-      note "The probe times out, so the breaker opens for another 5 s. Only one thread had to wait." at gate beside "With only a timeout" offer "Repair Reviews" why "A failed probe suggests that the outage is not over."
+      note "The probe times out, so the breaker opens for another 5 s. Only one thread had to wait." at gate beside "With only a timeout" offer "Repair Reviews" title "The probe times out" why "A failed probe suggests that the outage is not over."
       run 816244 us
       service 200 ms
       expect rejected = 67
       run 3 s
       expect state = open and rejected = 88
-      note "Reviews has recovered, but the breaker cannot know until its next probe. The cost: 21 pages needlessly got cached reviews." at gate beside "With only a timeout" why "A shorter wait would notice the recovery sooner, but would send more probes during an outage."
+      note "Reviews has recovered, but the breaker cannot know until its next probe. The cost: 21 pages needlessly got cached reviews." at gate beside "With only a timeout" title "Reviews recovers unnoticed" why "A shorter wait would notice the recovery sooner, but would send more probes during an outage."
       run until state = closed
-      note "The next probe succeeds, so the breaker **closes**, and pages get fresh reviews again." at gate beside "With only a timeout" why "Nobody had to tell the breaker about the outage or the recovery."
+      note "The next probe succeeds, so the breaker **closes**, and pages get fresh reviews again." at gate beside "With only a timeout" title "The breaker closes" why "Nobody had to tell the breaker about the outage or the recovery."
       run 1 s
       expect checkouts-failed = 4
-      note "Without a breaker, 20 checkouts failed. With one, only 4 did, all at the start of the outage." at failed-checkouts beside "With only a timeout" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
+      note "Without a breaker, 20 checkouts failed. With one, only 4 did, all at the start of the outage." at failed-checkouts beside "With only a timeout" title "Four failed checkouts instead of 20" why "A timeout limits how long one call waits. A breaker stops the shop from making such calls at all."
       run 500 ms
-      note "The breaker has three states. Can the errors slider make it open repeatedly?" at "state/closed" show states history sliders hide total why "This breaker trips on any three failures in a row, even if they are only bad luck."
+      note "The breaker has three states. Can the errors slider make it open repeatedly?" at "state/closed" show states history sliders hide total title "The breaker's three states" why "This breaker trips on any three failures in a row, even if they are only bad luck."
   - name: Flaky dependency
     id: flaky-dependency
     description: With 40% errors, three failures in a row happen by chance, so the breaker keeps opening.
@@ -99,25 +99,25 @@ scenarios:
       service 200 ms
       errors 40 %
       fallback on
-      note "Now Reviews is flaky: it fails 40% of its calls at random, but the rest succeed." at "setting/errors" why "The breaker sees only how calls end, so it cannot tell bad luck from an outage."
+      note "Now Reviews is flaky: it fails 40% of its calls at random, but the rest succeed." at "setting/errors" title "Reviews is flaky" why "The breaker sees only how calls end, so it cannot tell bad luck from an outage."
       run until failures = 2
       run until failures = 0
       expect openings = 0
-      note "Two calls failed, but the next one succeeded and reset the count. Scattered failures do not trip the breaker." at gate why "This breaker counts only failures in a row."
+      note "Two calls failed, but the next one succeeded and reset the count. Scattered failures do not trip the breaker." at gate title "A success resets the count" why "This breaker counts only failures in a row."
       run until state = open
-      note "By chance, three calls fail in a row. That looks just like an outage, so the breaker trips." at gate why "At a 40% error rate, any three calls all fail about one time in 16."
+      note "By chance, three calls fail in a row. That looks just like an outage, so the breaker trips." at gate title "Bad luck trips the breaker" why "At a 40% error rate, any three calls all fail about one time in 16."
       run 1500 ms
       expect state = open and rejected > 0
-      note "Every call now gets the fallback, although about 60% of them would have succeeded." at gate why "An open breaker turns a partial failure into a complete one."
+      note "Every call now gets the fallback, although about 60% of them would have succeeded." at gate title "Every call gets the fallback" why "An open breaker turns a partial failure into a complete one."
       run until state = closed
-      note "A probe happens to succeed, so the breaker closes. But Reviews is no healthier than before." at gate why "A single probe is a very small sample."
+      note "A probe happens to succeed, so the breaker closes. But Reviews is no healthier than before." at gate title "A lucky probe closes the breaker" why "A single probe is a very small sample."
       run until state = open
-      note "Bad luck trips the breaker again. Opening and closing over and over is called **flapping**." at gate offer "Require 10 failures" why "The threshold is too low for this error rate."
+      note "Bad luck trips the breaker again. Opening and closing over and over is called **flapping**." at gate offer "Require 10 failures" title "The breaker is flapping" why "The threshold is too low for this error rate."
       trip consecutive 10
       run until state = closed
       run 10 s
       expect state = closed
-      note "Ten failures in a row are rare, so the breaker stays closed. In exchange, it takes longer to detect a real outage." at gate try "stop Reviews" "down" why "At a 40% error rate, any ten calls all fail about one time in 10,000."
+      note "Ten failures in a row are rare, so the breaker stays closed. In exchange, it takes longer to detect a real outage." at gate try "stop Reviews" "down" title "Ten straight failures are rare" why "At a 40% error rate, any ten calls all fail about one time in 10,000."
   - name: Trip and recover
     id: trip-and-recover
     description: A circuit breaker stops calls to a failing service, the dependency. It opens after three failures in a row, and tries again 2 s later.
@@ -132,22 +132,22 @@ scenarios:
       wait 2 s
       arrivals 2
       service 200 ms
-      note "Calling a failing **dependency** wastes time and adds load. A **circuit breaker** stops such calls." at gate why "While the breaker is closed, it lets calls through and counts their results. This one opens after three failures in a row."
+      note "Calling a failing **dependency** wastes time and adds load. A **circuit breaker** stops such calls." at gate title "Why use a circuit breaker?" why "While the breaker is closed, it lets calls through and counts their results. This one opens after three failures in a row."
       run until answered = 2
-      note "While the breaker is **closed**, calls pass through it, and it watches how each one ends." at gate offer "Make every call fail" why "Until it trips, a breaker has no effect on the calls."
+      note "While the breaker is **closed**, calls pass through it, and it watches how each one ends." at gate offer "Make every call fail" title "A closed breaker lets calls through" why "Until it trips, a breaker has no effect on the calls."
       errors 100 %
       run until failures = 1
-      note "The dependency starts returning errors. One failure could be bad luck, so the breaker only counts it." at gate why "A success would reset the count to zero."
+      note "The dependency starts returning errors. One failure could be bad luck, so the breaker only counts it." at gate title "The breaker counts one failure" why "A success would reset the count to zero."
       run until state = open
-      note "The third failure in a row **trips** the breaker. It is now **open**, and rejects every call for 2 s." at gate offer "Repair the dependency" why "More calls to a failing dependency would only waste time and add to its load."
+      note "The third failure in a row **trips** the breaker. It is now **open**, and rejects every call for 2 s." at gate offer "Repair the dependency" title "The third failure trips the breaker" why "More calls to a failing dependency would only waste time and add to its load."
       errors 0 %
       run until rejected = 1
-      note "This call **fails fast**, without reaching the dependency. The breaker cannot know yet that the errors have stopped." at gate why "An open breaker rejects every call until its wait is over."
+      note "This call **fails fast**, without reaching the dependency. The breaker cannot know yet that the errors have stopped." at gate title "A call fails fast" why "An open breaker rejects every call until its wait is over."
       run until state = half-open
-      note "The wait is over, so the breaker becomes **half-open** and lets one test call, or **probe**, through." at gate why "A single call tests the dependency without sending it the full load."
+      note "The wait is over, so the breaker becomes **half-open** and lets one test call, or **probe**, through." at gate title "The breaker becomes half-open" why "A single call tests the dependency without sending it the full load."
       run until state = closed
       expect rejected > 0
-      note "The probe succeeded, so the breaker closed and calls flow again." at gate try "stop the dependency" "down" why "The breaker rejected calls for 2 s, which gave the dependency time to recover."
+      note "The probe succeeded, so the breaker closed and calls flow again." at gate try "stop the dependency" "down" title "Calls flow again" why "The breaker rejected calls for 2 s, which gave the dependency time to recover."
   - name: Outage
     id: outage
     description: The dependency goes down and stays down, so every probe fails and the breaker reopens.
@@ -161,16 +161,16 @@ scenarios:
       wait 2 s
       arrivals 4
       service 200 ms
-      note "An outage can last a long time. How can the breaker tell when it is over, without flooding the dependency?" at gate why "An open breaker blocks the very calls that would show a recovery."
+      note "An outage can last a long time. How can the breaker tell when it is over, without flooding the dependency?" at gate title "When is an outage over?" why "An open breaker blocks the very calls that would show a recovery."
       run 1 s
       down
       run until state = open
       expect rate >= 50 %
-      note "The dependency goes down. Once half of the calls in its **sliding window** have failed, the breaker trips." at gate why "This breaker checks the failure rate of up to ten recent calls, rather than counting failures in a row."
+      note "The dependency goes down. Once half of the calls in its **sliding window** have failed, the breaker trips." at gate title "Half of the recent calls fail" why "This breaker checks the failure rate of up to ten recent calls, rather than counting failures in a row."
       run until openings = 2
-      note "After 2 s, the breaker lets one **probe** through. The probe fails, so the breaker starts another wait." at gate why "Only a real call can show whether the outage is over."
+      note "After 2 s, the breaker lets one **probe** through. The probe fails, so the breaker starts another wait." at gate title "The first probe fails" why "Only a real call can show whether the outage is over."
       run until openings = 3
-      note "The dependency is still down, but only one probe reaches it after each wait. The other calls fail fast." at gate try "start the dependency" "up" why "Each failed probe reopens the breaker for another 2 s."
+      note "The dependency is still down, but only one probe reaches it after each wait. The other calls fail fast." at gate try "start the dependency" "up" title "One probe after each wait" why "Each failed probe reopens the breaker for another 2 s."
   - name: Bad requests
     id: bad-requests
     description: The breaker ignores HTTP 400 errors. Set Client errors to Failure, and it cuts off a healthy dependency.
@@ -186,12 +186,12 @@ scenarios:
       arrivals 2
       service 200 ms
       bad-requests 60 %
-      note "The dependency is healthy, but many requests are invalid and get HTTP 400. Should the breaker count them as failures?" at dependency why "An HTTP 400 error is the caller's mistake. This breaker is set to ignore it."
+      note "The dependency is healthy, but many requests are invalid and get HTTP 400. Should the breaker count them as failures?" at dependency title "Should invalid requests count as failures?" why "An HTTP 400 error is the caller's mistake. This breaker is set to ignore it."
       run until bad-requests = 1
-      note "This call gets HTTP 400, a **client error**. It says nothing about the dependency's health, so the breaker ignores it." at gate why "Otherwise, one user's invalid requests could cut off the dependency for everyone."
+      note "This call gets HTTP 400, a **client error**. It says nothing about the dependency's health, so the breaker ignores it." at gate title "The breaker ignores a client error" why "Otherwise, one user's invalid requests could cut off the dependency for everyone."
       run until bad-requests >= 6
       expect openings = 0
-      note "Half of the calls got HTTP 400, but the breaker ignored them and stayed closed." at gate try "count them as failures" "client-errors failure" why "A dependency that rejects an invalid request is working correctly."
+      note "Half of the calls got HTTP 400, but the breaker ignored them and stayed closed." at gate try "count them as failures" "client-errors failure" title "The breaker stays closed" why "A dependency that rejects an invalid request is working correctly."
   - name: Stalled dependency
     id: stalled-dependency
     description: Without a timeout, stuck calls use up every thread while the breaker stays closed.
@@ -206,15 +206,15 @@ scenarios:
       threads 4
       arrivals 4
       service 1000 s
-      note "This dependency accepts calls but does not respond. The caller has four threads, and no **timeout**." at threads why "Each call holds a thread until it ends."
+      note "This dependency accepts calls but does not respond. The caller has four threads, and no **timeout**." at threads title "Four threads and no timeout" why "Each call holds a thread until it ends."
       run until passed = 4
       expect failed = 0
-      note "Four calls are waiting for a response, and each one holds a thread." at threads why "Without a timeout, a call waits for as long as the dependency takes."
+      note "Four calls are waiting for a response, and each one holds a thread." at threads title "Each waiting call holds a thread" why "Without a timeout, a call waits for as long as the dependency takes."
       run until starved = 1
-      note "The next call finds no free thread, so it fails before it even reaches the breaker." at threads why "A thread is freed only when its call ends."
+      note "The next call finds no free thread, so it fails before it even reaches the breaker." at threads title "No thread is free" why "A thread is freed only when its call ends."
       run until starved >= 3
       expect state = closed
-      note "Stuck calls hold every thread, but the breaker stays closed, because none of them has failed." at gate try "time out three stuck calls" "abandon 1" "abandon 2" "abandon 3" why "A breaker counts only finished calls. It takes a timeout to turn a stuck call into a failure."
+      note "Stuck calls hold every thread, but the breaker stays closed, because none of them has failed." at gate try "time out three stuck calls" "abandon 1" "abandon 2" "abandon 3" title "Stuck calls never trip the breaker" why "A breaker counts only finished calls. It takes a timeout to turn a stuck call into a failure."
   - name: One bad host
     id: one-bad-host
     description: Each host has its own breaker, so calls to the healthy hosts keep working.
@@ -231,15 +231,15 @@ scenarios:
       wait 2 s
       arrivals 6
       service 100 ms
-      note "One bad host should not cut off a whole service. Here, each of three hosts has its own breaker." at "breaker/b" why "A shared breaker would mix the results of healthy and failing hosts."
+      note "One bad host should not cut off a whole service. Here, each of three hosts has its own breaker." at "breaker/b" title "One breaker per host" why "A shared breaker would mix the results of healthy and failing hosts."
       down b
       run until failures.b = 1
-      note "Host b goes down. Its calls fail, and only its own breaker counts them." at "breaker/b" why "With a shared breaker, the successes at a and c would keep resetting the count."
+      note "Host b goes down. Its calls fail, and only its own breaker counts them." at "breaker/b" title "Host b goes down" why "With a shared breaker, the successes at a and c would keep resetting the count."
       run until state.b = open
-      note "The third failure in a row trips b's breaker, so calls to b now fail fast." at "breaker/b" why "Each breaker has its own count, state and wait."
+      note "The third failure in a row trips b's breaker, so calls to b now fail fast." at "breaker/b" title "Host b's breaker trips" why "Each breaker has its own count, state and wait."
       run 1 s
       expect state.a = closed and state.c = closed
-      note "Only b's breaker opened, so calls to a and c kept working." at "breaker/b" try "start host b" "up b" why "Each breaker counts only the calls to its own host."
+      note "Only b's breaker opened, so calls to a and c kept working." at "breaker/b" try "start host b" "up b" title "Hosts a and c keep working" why "Each breaker counts only the calls to its own host."
   - name: Adaptive throttling
     id: adaptive-throttling
     description: Instead of a breaker, the caller rejects a fraction of its calls to an overloaded dependency.
@@ -255,13 +255,13 @@ scenarios:
       arrivals 20
       service 500 ms
       capacity 2
-      note "This dependency can handle only a fraction of its calls. How many should the caller send?" at dependency why "With adaptive throttling, the caller rejects each call with a probability that depends on recent results."
+      note "This dependency can handle only a fraction of its calls. How many should the caller send?" at dependency title "How many calls should be sent?" why "With adaptive throttling, the caller rejects each call with a probability that depends on recent results."
       run until failed = 1
-      note "The dependency can work on only two calls at once. It turns the rest away, and even that costs it some work." at dependency why "A breaker is a poor fit for overload, because it sends either all of the calls or none."
+      note "The dependency can work on only two calls at once. It turns the rest away, and even that costs it some work." at dependency title "The dependency turns calls away" why "A breaker is a poor fit for overload, because it sends either all of the calls or none."
       run until rejected = 10
-      note "Too few calls are being accepted, so the caller rejects some of them itself, at random." at gate why "It does so once its recent requests exceed twice the number that were accepted."
+      note "Too few calls are being accepted, so the caller rejects some of them itself, at random." at gate title "The caller rejects some calls itself" why "It does so once its recent requests exceed twice the number that were accepted."
       run until rejected >= 30
-      note "With **adaptive throttling**, the caller rejects many calls itself, which spares the overloaded dependency." at gate try "raise the capacity" "capacity 20" why "The caller sends about two calls for each one that the dependency has recently accepted."
+      note "With **adaptive throttling**, the caller rejects many calls itself, which spares the overloaded dependency." at gate try "raise the capacity" "capacity 20" title "Adaptive throttling spares the dependency" why "The caller sends about two calls for each one that the dependency has recently accepted."
 actions:
   - verb: succeed
     label: Send a good call

@@ -14,11 +14,11 @@ scenarios:
       latency 10 ms
       send accept 1.P1=Ann A1
       send accept 1.P2=Bob A2
-      note "Two servers race to sell the last seat, to Ann or Bob. Three **acceptors** vote, and two matching votes **choose** the buyer." at A2 hide ballot promise offer "Crash A3" why "One acceptor could decide alone, but its crash would stop the sale. With three, a majority survives one crash."
+      note "Two servers race to sell the last seat, to Ann or Bob. Three **acceptors** vote, and two matching votes **choose** the buyer." at A2 hide ballot promise offer "Crash A3" title "Two buyers, one seat" why "One acceptor could decide alone, but its crash would stop the sale. With three, a majority survives one crash."
       crash A3
       run until messages = none
       expect chosen = none and A1.accepted = 1.P1=Ann and A2.accepted = 1.P2=Bob
-      note "The vote is tied, and A3 has crashed. If each acceptor may vote only once, the sale is stuck." at A3 why "Nobody can tell whether A3 voted before it crashed, or for whom, so nobody can declare a winner."
+      note "The vote is tied, and A3 has crashed. If each acceptor may vote only once, the sale is stuck." at A3 title "A tied vote blocks the sale" why "Nobody can tell whether A3 voted before it crashed, or for whom, so nobody can declare a winner."
       go 0
       branch "Ballots alone"
       send accept 1.P1=Ann A1
@@ -28,7 +28,7 @@ scenarios:
       send accept 1.P2=Bob A3
       run until messages = none
       expect chosen = Ann Bob
-      note "So let acceptors vote again in each numbered attempt, or **ballot**. But now both ballots win, and the seat is sold twice!" at A2 over show ballot why "Two votes in the same ballot win. P2 never found out that Ann had already won."
+      note "So let acceptors vote again in each numbered attempt, or **ballot**. But now both ballots win, and the seat is sold twice!" at A2 over show ballot title "The seat is sold twice" why "Two votes in the same ballot win. P2 never found out that Ann had already won."
       go 0
       branch "Asking first"
       send accept 1.P1=Ann A1
@@ -37,16 +37,16 @@ scenarios:
       propose P2 Bob
       run 6 ms
       expect chosen = Ann and P2.phase = preparing
-      note "First fix: ask before proposing. P2 sends **Prepare** to find out how the acceptors have voted. Two replies are enough." at P2 over offer "Drop the message to A1" why "A proposer cannot wait for all three replies, because one acceptor may have crashed."
+      note "First fix: ask before proposing. P2 sends **Prepare** to find out how the acceptors have voted. Two replies are enough." at P2 over offer "Drop the message to A1" title "First fix: ask before proposing" why "A proposer cannot wait for all three replies, because one acceptor may have crashed."
       drop prepare P2->A1
       run 5 ms
       expect A2.promised = 1.P2 and A3.promised = 1.P2 and P2.promises = none
-      note "P2 cannot see this board. It hears of one vote for Ann, who might have won, so it must propose her." at A2 why "P2 cannot see this board. It knows only that if A1 also voted for Ann, she has a majority."
+      note "P2 cannot see this board. It hears of one vote for Ann, who might have won, so it must propose her." at A2 title "P2 must propose Ann" why "P2 cannot see this board. It knows only that if A1 also voted for Ann, she has a majority."
       run until P2.phase = accepting
       drop accept P2->A1
       run until messages = none
       expect chosen = Ann and count(A*.accepted = 1.P2=Ann) = 2
-      note "Now both ballots choose Ann. Any two majorities overlap, here at A2, so asking never misses a buyer who is already chosen." at A2 why "Two groups of two among three acceptors must share a member, whichever reply is missing."
+      note "Now both ballots choose Ann. Any two majorities overlap, here at A2, so asking never misses a buyer who is already chosen." at A2 title "Both ballots choose Ann" why "Two groups of two among three acceptors must share a member, whichever reply is missing."
       go 0
       branch "A slow message"
       send accept 1.P1=Ann A1
@@ -57,13 +57,13 @@ scenarios:
       drop prepare P2->A1
       run 14 ms
       expect chosen = none and A2.accepted = none and A2.promised = 1.P2
-      note "But what if P1's request to A2 is slow? P2 asks first, hears of no votes, and is free to propose Bob." at A2 over why "A2 and A3 reply truthfully, but their replies describe only the past."
+      note "But what if P1's request to A2 is slow? P2 asks first, hears of no votes, and is free to propose Bob." at A2 over title "P1's request is slow" why "A2 and A3 reply truthfully, but their replies describe only the past."
       run until P2.phase = accepting
       drop accept P2->A1
       flaw accepts-below-promise on
       run until messages = none
       expect chosen = Bob Ann
-      note "Bob wins ballot 2. Then the slow request arrives, and A2 votes for Ann in ballot 1. The seat is sold twice again!" at A2 why "A2 voted in ballot 1 after it had told P2 that it had no vote there."
+      note "Bob wins ballot 2. Then the slow request arrives, and A2 votes for Ann in ballot 1. The seat is sold twice again!" at A2 title "The seat is sold twice again" why "A2 voted in ballot 1 after it had told P2 that it had no vote there."
       go 0
       branch "Promises"
       send accept 1.P1=Ann A1
@@ -74,20 +74,20 @@ scenarios:
       drop prepare P2->A1
       run 14 ms
       expect A2.accepted = none and A2.promised = 1.P2 and A3.promised = 1.P2
-      note "Second fix: each reply is also a **promise** never to vote in a lower ballot. So A2 must reject the slow request." at A2 over show promise why "A promise keeps the reply true. With two of its cells closed, ballot 1 can never get two votes."
+      note "Second fix: each reply is also a **promise** never to vote in a lower ballot. So A2 must reject the slow request." at A2 over show promise title "Second fix: replies are promises" why "A promise keeps the reply true. With two of its cells closed, ballot 1 can never get two votes."
       run until P2.phase = accepting
       drop accept P2->A1
       crash A3
       run until messages = none
       expect chosen = none and A1.accepted = 1.P1=Ann and A2.accepted = 1.P2=Bob
-      note "Bob gets one vote, and A3 crashes. The tie is back, but now P1 can retry. Which buyer should it propose?" at P1 offer "Retry with P1" why "A proposer can always start a higher ballot. P1 owns the odd numbers, and P2 owns the even ones."
+      note "Bob gets one vote, and A3 crashes. The tie is back, but now P1 can retry. Which buyer should it propose?" at P1 offer "Retry with P1" title "Which buyer should P1 propose?" why "A proposer can always start a higher ballot. P1 owns the odd numbers, and P2 owns the even ones."
       propose P1 Ann
       run 11 ms
       expect A1.promised = 2.P1 and A2.promised = 2.P1 and P1.promises = none
-      note "P1 must copy the vote in the **highest ballot**. For all it knows, Bob has won, with a second vote from A3." at A2 why "Ann cannot have won ballot 1, or P2 would have heard of her and proposed her too."
+      note "P1 must copy the vote in the **highest ballot**. For all it knows, Bob has won, with a second vote from A3." at A2 title "Copy the highest ballot's vote" why "Ann cannot have won ballot 1, or P2 would have heard of her and proposed her too."
       run until messages = none
       expect chosen = Bob and P1.value = Bob and broken = none
-      note "Only Bob wins, which is **consensus**. This is **Paxos**: get a majority's promises, copy their highest-ballot vote (if any), and collect votes." at A2 try "sell it twice" "propose P2 Cy" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
+      note "Only Bob wins, which is **consensus**. This is **Paxos**: get a majority's promises, copy their highest-ballot vote (if any), and collect votes." at A2 try "sell it twice" "propose P2 Cy" title "Paxos reaches consensus on Bob" why "Every later ballot must ask a majority first, so it will find Bob and propose him again."
   - name: One proposer
     id: one-proposer
     description: One ballot from start to finish, with its four messages. A value is chosen before any server learns that it is.
@@ -102,22 +102,22 @@ scenarios:
       latency 10 ms
       propose P1 Ann
       run 5 ms
-      note "A ballot takes four kinds of messages. First, P1 sends **Prepare**, with its ballot number but no value." at P1 why "P1 cannot know whether it is the first proposer, so it must ask before it proposes anything."
+      note "A ballot takes four kinds of messages. First, P1 sends **Prepare**, with its ballot number but no value." at P1 title "P1 sends Prepare" why "P1 cannot know whether it is the first proposer, so it must ask before it proposes anything."
       run 10 ms
       expect count(A*.promised = 1.P1) = 3 and P1.promises = none
-      note "Each acceptor replies with a **Promise**, which includes its last vote. None has voted yet. This is **phase 1**." at A2 why "An acceptor stores only two things: the highest ballot that it has promised, and its last vote."
+      note "Each acceptor replies with a **Promise**, which includes its last vote. None has voted yet. This is **phase 1**." at A2 title "Each acceptor replies with a Promise" why "An acceptor stores only two things: the highest ballot that it has promised, and its last vote."
       run 10 ms
       expect P1.phase = accepting and chosen = none
-      note "A majority reported no votes, so P1 may propose its own value. It sends **Accept**, which begins **phase 2**." at P1 why "If any promise had reported a vote, P1 would have to propose the value with the highest ballot."
+      note "A majority reported no votes, so P1 may propose its own value. It sends **Accept**, which begins **phase 2**." at P1 title "P1 sends Accept" why "If any promise had reported a vote, P1 would have to propose the value with the highest ballot."
       run until chosen = Ann
       expect L1.learned = none and P1.accepts = none
-      note "With the second vote, Ann is **chosen**, and that can never change. But no server knows it yet." at A2 why "Each acceptor knows only its own vote. You can see the whole board, but no server can."
+      note "With the second vote, Ann is **chosen**, and that can never change. But no server knows it yet." at A2 title "Ann is chosen" why "Each acceptor knows only its own vote. You can see the whole board, but no server can."
       run 5 ms
       expect L1.learned = none and count(A*.accepted = 1.P1=Ann) = 3
-      note "Each acceptor announces its vote with **Accepted**, both to P1 and to the **learner**, L1." at L1 why "A learner is any server that needs the result, such as the one that prints the ticket."
+      note "Each acceptor announces its vote with **Accepted**, both to P1 and to the **learner**, L1." at L1 title "The acceptors announce their votes" why "A learner is any server that needs the result, such as the one that prints the ticket."
       run until messages = none
       expect L1.learned = Ann and P1.phase = done
-      note "P1 and L1 have each heard from a majority, so they have now **learned** that Ann is chosen." at L1 try "propose Bob" "propose P1 Bob" why "Had those messages been lost, Ann would still be chosen. Another ballot would find her."
+      note "P1 and L1 have each heard from a majority, so they have now **learned** that Ann is chosen." at L1 try "propose Bob" "propose P1 Bob" title "P1 and L1 learn the result" why "Had those messages been lost, Ann would still be chosen. Another ballot would find her."
   - name: Dueling proposers
     id: dueling-proposers
     description: Two proposers keep closing each other's ballots, until a random delay lets one of them finish.
@@ -134,34 +134,34 @@ scenarios:
       propose P1 Ann
       run 15 ms
       expect count(A*.promised = 1.P1) = 3
-      note "Paxos never chooses two values, but does it always choose one? P1 is about to get its promises for ballot 1." at P1 why "P1 still needs a second round trip to collect votes, and a rival can get in between."
+      note "Paxos never chooses two values, but does it always choose one? P1 is about to get its promises for ballot 1." at P1 title "Does Paxos always choose a value?" why "P1 still needs a second round trip to collect votes, and a rival can get in between."
       run 4 ms
       propose P2 Bob
       run 14 ms
       expect chosen = none and count(A*.promised = 1.P2) = 3 and count(A*.accepted = none) = 3
-      note "P2's Prepare arrives just before P1's Accept and closes ballot 1, so the acceptors reject Ann." at A2 why "Each acceptor has promised P2 not to vote in any ballot below 2."
+      note "P2's Prepare arrives just before P1's Accept and closes ballot 1, so the acceptors reject Ann." at A2 title "P2 closes ballot 1" why "Each acceptor has promised P2 not to vote in any ballot below 2."
       run until P2.phase = accepting
       delay accept P2->A1 4 ms
       delay accept P2->A2 4 ms
       delay accept P2->A3 4 ms
       run 17 ms
       expect chosen = none and count(A*.promised = 2.P1) = 3
-      note "P1 retries at once. P2's Accept is a little slow, so ballot 3 closes ballot 2 before Bob gets a vote." at A2 why "A rejected proposer starts a higher ballot, which does to its rival what was just done to it."
+      note "P1 retries at once. P2's Accept is a little slow, so ballot 3 closes ballot 2 before Bob gets a vote." at A2 title "P1 closes ballot 2" why "A rejected proposer starts a higher ballot, which does to its rival what was just done to it."
       run until P1.phase = accepting
       delay accept P1->A1 6 ms
       delay accept P1->A2 6 ms
       delay accept P1->A3 6 ms
       run 19 ms
       expect chosen = none and count(A*.promised = 3.P2) = 3
-      note "P2 strikes back. With unlucky timing, this can go on forever: everyone is busy, but nothing is chosen. That is **livelock**." at A2 offer "Turn on backoff" why "No deterministic algorithm can guarantee a decision if messages can be arbitrarily slow and a server can crash."
+      note "P2 strikes back. With unlucky timing, this can go on forever: everyone is busy, but nothing is chosen. That is **livelock**." at A2 offer "Turn on backoff" title "The proposers are in livelock" why "No deterministic algorithm can guarantee a decision if messages can be arbitrarily slow and a server can crash."
       backoff on
       run until P2.phase = done
       expect chosen = Bob
-      note "With **backoff**, a rejected proposer waits for a random time. P1's pause lets P2 finish, and Bob is chosen." at P1 why "Real systems usually go further, and elect one leader to do all the proposing."
+      note "With **backoff**, a rejected proposer waits for a random time. P1's pause lets P2 finish, and Bob is chosen." at P1 title "Backoff lets P2 finish" why "Real systems usually go further, and elect one leader to do all the proposing."
       run until P1.phase = done
       run until messages = none
       expect P1.value = Bob
-      note "When P1 retries, the promises report Bob, so it proposes Bob too. The duel cost time, but never safety." at P1 try "propose Cy" "propose P2 Cy" why "Agreement never depends on timing. Only progress does."
+      note "When P1 retries, the promises report Bob, so it proposes Bob too. The duel cost time, but never safety." at P1 try "propose Cy" "propose P2 Cy" title "P1 proposes Bob too" why "Agreement never depends on timing. Only progress does."
   - name: Why promises go to disk
     id: promises-on-disk
     leads-to-course: yes
@@ -184,16 +184,16 @@ scenarios:
       drop prepare P2->A1
       run 21 ms
       expect A2.promised = 1.P2 and A2.accepted = none and P2.value = Bob
-      note "A2's promise to P2 has closed ballot 1, while P1's Accept is still on its way. Suppose A2 keeps promises only in memory." at A2 offer "Crash A2" why "P2 relies on that promise. It heard of no votes, so it is already proposing Bob."
+      note "A2's promise to P2 has closed ballot 1, while P1's Accept is still on its way. Suppose A2 keeps promises only in memory." at A2 offer "Crash A2" title "A promise kept only in memory" why "P2 relies on that promise. It heard of no votes, so it is already proposing Bob."
       crash A2
       flaw forgets-promise on
       restart A2
       expect A2.promised = none
-      note "A2 crashes and restarts. It has forgotten its promise, so its cell in ballot 1 is open again." at A2 why "P2 cannot know that the promise is gone, and its Accept requests are already in flight."
+      note "A2 crashes and restarts. It has forgotten its promise, so its cell in ballot 1 is open again." at A2 title "A2 forgets its promise" why "P2 cannot know that the promise is gone, and its Accept requests are already in flight."
       drop accept P2->A1
       run until messages = none
       expect chosen = Ann Bob
-      note "A2 votes for Ann and then for Bob, so both are chosen. A forgotten promise is a broken promise." at A2 why "P2 proposed Bob only because a majority had promised not to vote in ballot 1."
+      note "A2 votes for Ann and then for Bob, so both are chosen. A forgotten promise is a broken promise." at A2 title "Both Ann and Bob are chosen" why "P2 proposed Bob only because a majority had promised not to vote in ballot 1."
       go 0
       branch "With a disk"
       propose P1 Ann
@@ -209,7 +209,7 @@ scenarios:
       drop accept P2->A1
       run until messages = none
       expect chosen = Bob and A2.accepted = 1.P2=Bob
-      note "So an acceptor writes each promise and vote to **stable storage** before it replies. After the same restart, only Bob is chosen." at A2 over try "propose Ann again" "propose P1 Ann" why "The write must finish first. Otherwise, a crash could erase a promise that a proposer already relies on."
+      note "So an acceptor writes each promise and vote to **stable storage** before it replies. After the same restart, only Bob is chosen." at A2 over try "propose Ann again" "propose P1 Ann" title "Stable storage preserves the promise" why "The write must finish first. Otherwise, a crash could erase a promise that a proposer already relies on."
   - name: A late proposer
     id: a-late-proposer
     description: P2 wants y, but x is already chosen. Its quorum shares only A5 with the one that chose x, and that is enough.
@@ -225,16 +225,16 @@ scenarios:
       given A3 accepted=1.P1=x
       given A5 accepted=1.P1=x
       seed 1
-      note "A1, A3 and A5 voted for x in one ballot, so it is chosen. But P2 does not know that, and it wants y." at P2 why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors."
+      note "A1, A3 and A5 voted for x in one ballot, so it is chosen. But P2 does not know that, and it wants y." at P2 title "P2 arrives after x is chosen" why "No server announces that a value is chosen. A proposer can find out only by asking the acceptors."
       propose P2 y
       drop prepare P2->A1
       drop prepare P2->A3
       run until P2.phase = accepting
       expect P2.promises = A2 A4 A5 and P2.value = x
-      note "Two Prepare requests are lost, so P2 hears of only one vote for x. It cannot tell whether x has won." at A5 why "A1 and A3 may or may not have voted for x. Proposing x is safe in both cases."
+      note "Two Prepare requests are lost, so P2 hears of only one vote for x. It cannot tell whether x has won." at A5 title "P2 hears of only one vote" why "A1 and A3 may or may not have voted for x. Proposing x is safe in both cases."
       run until P2.phase = done
       expect chosen = x and P2.value = x
-      note "Only A5 was in both majorities, but its report was enough: P2 proposed x instead of y." at A5 try "crash A5 and retry" "crash A5" "propose P2 y" why "Any two majorities share at least one acceptor, so a chosen value is always reported."
+      note "Only A5 was in both majorities, but its report was enough: P2 proposed x instead of y." at A5 try "crash A5 and retry" "crash A5" "propose P2 y" title "A5's report is enough" why "Any two majorities share at least one acceptor, so a chosen value is always reported."
   - name: A chosen value is final
     id: a-chosen-value-is-final
     description: Three acceptors must agree on one value and never change it. Proposer P1 wants x. A moment later, its rival P2 will try to get y chosen instead.
@@ -246,19 +246,19 @@ scenarios:
       topic paxos
       learners 0
       seed 1
-      note "Three **acceptors** must agree on one value and never change it. But **proposer** P1 wants x, and P2 wants y." at P1 why "No server is in charge, so the rules alone must keep two proposers from both succeeding."
+      note "Three **acceptors** must agree on one value and never change it. But **proposer** P1 wants x, and P2 wants y." at P1 title "Two proposers want different values" why "No server is in charge, so the rules alone must keep two proposers from both succeeding."
       propose P1 x
       run until messages = none
       expect chosen = x
-      note "P1 goes first. A majority votes for x in ballot 1, so x is **chosen**." at A2 offer "Propose y" why "No promise reported an earlier vote, so P1 was free to propose its own value."
+      note "P1 goes first. A majority votes for x in ballot 1, so x is **chosen**." at A2 offer "Propose y" title "Ballot 1 chooses x" why "No promise reported an earlier vote, so P1 was free to propose its own value."
       propose P2 y
       run until P2.phase = accepting
       run 3 ms
       expect P2.value = x
-      note "P2's ballot is higher, but the promises report votes for x. So P2 must give up y." at P2 why "A higher ballot can stop lower ones from getting more votes, but it cannot undo the votes that they have."
+      note "P2's ballot is higher, but the promises report votes for x. So P2 must give up y." at P2 title "P2 must give up y" why "A higher ballot can stop lower ones from getting more votes, but it cannot undo the votes that they have."
       run until messages = none
       expect chosen = x and P2.value = x
-      note "Ballot 2 chooses x again. Many ballots can succeed, but they all have the same value." at P2 try "crash A3 and propose z" "crash A3" "propose P2 z" why "Any two majorities share an acceptor, so phase 1 never misses a value that is already chosen."
+      note "Ballot 2 chooses x again. Many ballots can succeed, but they all have the same value." at P2 try "crash A3 and propose z" "crash A3" "propose P2 z" title "Ballot 2 chooses x again" why "Any two majorities share an acceptor, so phase 1 never misses a value that is already chosen."
   - name: Two acceptors crash
     id: two-acceptors-crash
     description: Three of five acceptors are still a quorum, so a value is chosen.
@@ -271,16 +271,16 @@ scenarios:
       proposers 1
       acceptors 5
       seed 3
-      note "P1 wants x chosen, but acceptors can crash at any time. How many of the five does it need?" at P1 why "A protocol that waited for every acceptor could be stopped by a single crash."
+      note "P1 wants x chosen, but acceptors can crash at any time. How many of the five does it need?" at P1 title "How many acceptors does P1 need?" why "A protocol that waited for every acceptor could be stopped by a single crash."
       propose P1 x
       crash A4
       crash A5
       run until P1.phase = accepting
       expect P1.promises = A1 A2 A3
-      note "A4 and A5 crash and never reply. P1 does not wait for them, because three promises are a majority, or **quorum**." at A4 why "P1 cannot tell a crashed acceptor from a slow one, and it does not need to."
+      note "A4 and A5 crash and never reply. P1 does not wait for them, because three promises are a majority, or **quorum**." at A4 title "Three promises are a quorum" why "P1 cannot tell a crashed acceptor from a slow one, and it does not need to."
       run until P1.phase = done
       expect chosen = x
-      note "The same three acceptors vote for x, so it is chosen without A4 and A5." at P1 try "crash a third and propose y" "crash A3" "propose P1 y" why "With 2f + 1 acceptors, a majority remains after f crashes."
+      note "The same three acceptors vote for x, so it is chosen without A4 and A5." at P1 try "crash a third and propose y" "crash A3" "propose P1 y" title "Three votes choose x" why "With 2f + 1 acceptors, a majority remains after f crashes."
   - name: Multi-Paxos
     id: multi-paxos
     description: A stable leader runs phase 1 once, and then needs only phase 2 for each slot of the log.
@@ -293,19 +293,19 @@ scenarios:
       proposers 1
       multi on
       seed 1
-      note "A log needs one decision per **slot**, and each decision takes two round trips. Can P1 do better?" at P1 why "Phase 1 does not depend on the value, so one Prepare request can cover many slots."
+      note "A log needs one decision per **slot**, and each decision takes two round trips. Can P1 do better?" at P1 title "Two round trips per slot" why "Phase 1 does not depend on the value, so one Prepare request can cover many slots."
       propose P1 a
       run until messages = none
       expect chosen.1 = a
-      note "The first command needs both phases. But the promises cover every slot, so P1 is now the **leader**." at P1 why "An acceptor keeps one promise for the whole log, and one vote for each slot."
+      note "The first command needs both phases. But the promises cover every slot, so P1 is now the **leader**." at P1 title "P1 becomes the leader" why "An acceptor keeps one promise for the whole log, and one vote for each slot."
       propose P1 b
       run 6 ms
       expect P1.phase = accepting and P1.ballot = 1.P1
-      note "Slot 2 has a board of its own. P1 skips Prepare, and sends Accept right away." at P1 why "No promise reported a vote in slot 2, so P1 is free to propose any command there."
+      note "Slot 2 has a board of its own. P1 skips Prepare, and sends Accept right away." at P1 title "P1 skips Prepare" why "No promise reported a vote in slot 2, so P1 is free to propose any command there."
       propose P1 c
       run until L1.executed = 3
       expect P1.ballot = 1.P1
-      note "One round of phase 1 served all three slots. This is **Multi-Paxos**." at P1 try "propose another command" "propose P1 d" why "The promises cover every later slot, until another proposer starts a higher ballot."
+      note "One round of phase 1 served all three slots. This is **Multi-Paxos**." at P1 try "propose another command" "propose P1 d" title "Multi-Paxos runs phase 1 once" why "The promises cover every later slot, until another proposer starts a higher ballot."
   - name: Replacing acceptors
     id: replacing-acceptors
     description: The command A3+A4+A5 is chosen in slot 2. With α = 2, those acceptors take over in slot 4.
@@ -321,17 +321,17 @@ scenarios:
       alpha 2
       members 3
       seed 1
-      note "A1, A2 and A3 decide this log. How can A4 and A5 replace two of them without stopping it?" at A5 why "If servers disagreed about who the acceptors are, two separate majorities could choose different commands."
+      note "A1, A2 and A3 decide this log. How can A4 and A5 replace two of them without stopping it?" at A5 title "How can acceptors be replaced?" why "If servers disagreed about who the acceptors are, two separate majorities could choose different commands."
       propose P1 a
       propose P1 A3+A4+A5
       run until chosen.2 != none
       expect chosen.2 = A3+A4+A5
-      note "The change is itself a command. The old acceptors choose it in slot 2, like any other." at A2 why "Every server reads the same log, so all of them see the change in the same slot."
+      note "The change is itself a command. The old acceptors choose it in slot 2, like any other." at A2 title "The change is itself a command" why "Every server reads the same log, so all of them see the change in the same slot."
       propose P1 b
       propose P1 c
       run until chosen.4 = c
       expect members.4 = A3 A4 A5
-      note "The command in slot 2 made A3, A4 and A5 the acceptors from slot 4 on." at A5 try "crash A1 and A2, then propose" "crash A1" "crash A2" "propose P1 d" why "A change takes effect α slots later, and α is 2 here. A real system copies the earlier slots before it retires the old acceptors."
+      note "The command in slot 2 made A3, A4 and A5 the acceptors from slot 4 on." at A5 try "crash A1 and A2, then propose" "crash A1" "crash A2" "propose P1 d" title "The new acceptors take over" why "A change takes effect α slots later, and α is 2 here. A real system copies the earlier slots before it retires the old acceptors."
 actions:
   - verb: propose
     label: Propose a value

@@ -16,53 +16,53 @@ scenarios:
       request S1 x=1
       run 6 ms
       expect leaders = S1 and count(S*.terms = none) = 4
-      note "Five servers keep the same **log** of writes, to survive crashes. One **leader** decides the order. Here it copies a client's write, x=1." at S1 hide term tally why "If every server applies the same writes in the same order, any of them can take over."
+      note "Five servers keep the same **log** of writes, to survive crashes. One **leader** decides the order. Here it copies a client's write, x=1." at S1 hide term tally title "Five servers, one log" why "If every server applies the same writes in the same order, any of them can take over."
       run until same(S*.commit) and S1.commit = 1
       settle
       run until messages != none
       run 6 ms
-      note "Each ring is an **election timer**. The leader's regular messages, called **heartbeats**, keep refilling it. Now click S1 to crash it." at S1 while "leaders = S1" offer "Crash the leader" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
+      note "Each ring is an **election timer**. The leader's regular messages, called **heartbeats**, keep refilling it. Now click S1 to crash it." at S1 while "leaders = S1" offer "Crash the leader" title "Heartbeats refill the timers" why "A server cannot see that another has crashed. It can only notice that the messages have stopped."
       run 76 ms
       crash S1
       run 122 ms
       expect count(S*.role = follower) = 4
-      note "Without heartbeats, the timers run down. They are random, so usually one runs out first." at S4 why "With equal timers, all four servers would compete at once, and none would get enough votes."
+      note "Without heartbeats, the timers run down. They are random, so usually one runs out first." at S4 title "The timers run down" why "With equal timers, all four servers would compete at once, and none would get enough votes."
       run until count(S*.role = candidate) = 1
       run 6 ms
       expect S4.role = candidate and S4.term = 2
-      note "S4's timer runs out, so it starts a new **term**, a numbered election round. It votes for itself, and asks for votes." at S4 show term tally why "Terms only increase, so a server can always tell which of two leaders is newer."
+      note "S4's timer runs out, so it starts a new **term**, a numbered election round. It votes for itself, and asks for votes." at S4 show term tally title "S4 asks for votes" why "Terms only increase, so a server can always tell which of two leaders is newer."
       run until count(S*.voted = S4) = 4
       run 3 ms
       expect leaders = none
-      note "Each server votes once per term. It would refuse a candidate whose log is behind its own, but S4 has x=1 too." at S3 why "A candidate with an older log could erase a write that clients already rely on."
+      note "Each server votes once per term. It would refuse a candidate whose log is behind its own, but S4 has x=1 too." at S3 title "Each server votes once per term" why "A candidate with an older log could erase a write that clients already rely on."
       run until leaders != none
       expect leaders = S4 and S4.term = 2
-      note "Three of five is a **majority**, so S4 wins. That leaves at most two votes for any rival." at S4 offer "Cut S4 off" why "Any two majorities share a server, and that server votes only once in a term."
+      note "Three of five is a **majority**, so S4 wins. That leaves at most two votes for any rival." at S4 offer "Cut S4 off" title "Three of five is a majority" why "Any two majorities share a server, and that server votes only once in a term."
       settle
       partition S4 | S1 S2 S3 S5
       run until messages != none
       run 16 ms
-      note "A network **partition** cuts S4 off. Its heartbeats are lost, so to the others it looks like another crash." at S4 why "S4 hears nothing either, so it cannot learn what the others decide."
+      note "A network **partition** cuts S4 off. Its heartbeats are lost, so to the others it looks like another crash." at S4 title "A partition cuts S4 off" why "S4 hears nothing either, so it cannot learn what the others decide."
       run until count(S*.role = leader) = 2
       settle
       expect S2.role = leader and S2.term = 3 and S4.role = leader
-      note "The other three elect S2 in term 3. But S4 still thinks that it leads! Could they accept conflicting writes?" at S2 offer "Write to both" why "Three of five is still a majority, so the election does not need S4."
+      note "The other three elect S2 in term 3. But S4 still thinks that it leads! Could they accept conflicting writes?" at S2 offer "Write to both" title "Two servers think they lead" why "Three of five is still a majority, so the election does not need S4."
       request S4 x=2
       request S2 x=3
       run 5 ms
       expect S4.commit = 1 and S2.commit = 1
-      note "Both leaders get a write. It stays hollow until a majority stores it, which makes it **committed**, or permanent." at S2 why "A leader confirms a write to its client only after committing it."
+      note "Both leaders get a write. It stays hollow until a majority stores it, which makes it **committed**, or permanent." at S2 title "Both leaders get a write" why "A leader confirms a write to its client only after committing it."
       run until count(S*.commit = 2) = 3
       settle
       expect S4.commit = 1
-      note "Three servers store x=3, so it is committed and turns solid. S4 is alone, so it cannot commit x=2." at S4 offer "Reconnect" why "S2 wrote x=3 in its own term, so these three refuse any candidate without it, and every majority includes one of them."
+      note "Three servers store x=3, so it is committed and turns solid. S4 is alone, so it cannot commit x=2." at S4 offer "Reconnect" title "Only x=3 is committed" why "S2 wrote x=3 in its own term, so these three refuse any candidate without it, and every majority includes one of them."
       heal
       run until S4.log = S2.log
       expect S4.role = follower and S4.term = 3
-      note "S4 sees a newer term and steps down. It can safely drop x=2, because no client was told that it succeeded." at S4 why "A follower's log must match the leader's, so the committed x=3 replaces the uncommitted x=2."
+      note "S4 sees a newer term and steps down. It can safely drop x=2, because no client was told that it succeeded." at S4 title "S4 steps down" why "A follower's log must match the leader's, so the committed x=3 replaces the uncommitted x=2."
       settle
       expect count(S*.commit = 2) = 4
-      note "No committed write was lost. Raft works while a majority can communicate. What if only two servers are left?" at S2 try "crash two, then write" "crash S3" "crash S5" "request S2 x=4" why "Majorities overlap and voters refuse stale logs, so every new leader has all the committed writes."
+      note "No committed write was lost. Raft works while a majority can communicate. What if only two servers are left?" at S2 try "crash two, then write" "crash S3" "crash S5" "request S2 x=4" title "No committed write was lost" why "Majorities overlap and voters refuse stale logs, so every new leader has all the committed writes."
   - name: Split vote
     id: split-vote
     description: Two candidates get two votes each. Randomized timeouts break the tie in a later term.
@@ -77,25 +77,25 @@ scenarios:
       timeout S5
       settle
       crash S5
-      note "The leader, S5, is down. What if two followers time out at the same moment?" at S5 offer "Time out S1 and S2" why "A candidate needs three of the five votes, and only four servers are left to vote."
+      note "The leader, S5, is down. What if two followers time out at the same moment?" at S5 offer "Time out S1 and S2" title "The leader is down" why "A candidate needs three of the five votes, and only four servers are left to vote."
       timeout S1
       timeout S2
       run 4 ms
       expect S1.role = candidate and S2.role = candidate and S1.term = 2 and S2.term = 2
-      note "S1 and S2 both start term 2. Each votes for itself, and needs two more votes." at S2 why "Neither has heard from the other yet, so neither knows that it has a rival."
+      note "S1 and S2 both start term 2. Each votes for itself, and needs two more votes." at S2 title "S1 and S2 compete for votes" why "Neither has heard from the other yet, so neither knows that it has a rival."
       run until S3.term = 2 and S4.term = 2
       expect count(S*.voted = S1) = 2 and count(S*.voted = S2) = 2
-      note "S3 and S4 each vote for the first request that arrives, and they hear from different candidates." at S3 why "A server votes only once in a term, so it must refuse the second request."
+      note "S3 and S4 each vote for the first request that arrives, and they hear from different candidates." at S3 title "S3 and S4 vote differently" why "A server votes only once in a term, so it must refuse the second request."
       settle
       expect leaders = none
-      note "Two votes each, and nobody has a majority. This is a **split vote**, so term 2 will have no leader." at S1 why "A tie is safe. It only costs time, because the cluster accepts no writes without a leader."
+      note "Two votes each, and nobody has a majority. This is a **split vote**, so term 2 will have no leader." at S1 title "A split vote elects no leader" why "A tie is safe. It only costs time, because the cluster accepts no writes without a leader."
       run until count(S*.term = 3) = 1
       run 4 ms
       expect S2.term = 3 and count(S*.term = 3) = 1
-      note "Every server has picked a new random timeout. This time S2's runs out first, so it starts term 3 alone." at S2 why "With equal timeouts, the same two candidates could tie again in every term."
+      note "Every server has picked a new random timeout. This time S2's runs out first, so it starts term 3 alone." at S2 title "S2 starts term 3 alone" why "With equal timeouts, the same two candidates could tie again in every term."
       run until leaders != none
       expect leaders = S2 and count(S*.term = 3) = 4
-      note "S2 wins. **Randomized timeouts** do not prevent ties, but they make a second tie unlikely." at S2 try "crash this leader too" "crash S2" why "The range of timeouts is much longer than a message takes, so one candidate usually gets a head start."
+      note "S2 wins. **Randomized timeouts** do not prevent ties, but they make a second tie unlikely." at S2 try "crash this leader too" "crash S2" title "Randomized timeouts break the tie" why "The range of timeouts is much longer than a message takes, so one candidate usually gets a head start."
   - name: A stale candidate
     id: a-stale-candidate
     leads-to-course: yes
@@ -112,32 +112,32 @@ scenarios:
       timeout S1
       settle
       partition S1 S2 S3 | S4 S5
-      note "A committed write may be stored on only three servers. Could one of the other two become the leader, and erase it?" at S5 offer "Write x=1" why "Followers copy their leader's log, so a leader that lacked the write would destroy it."
+      note "A committed write may be stored on only three servers. Could one of the other two become the leader, and erase it?" at S5 offer "Write x=1" title "Could a committed write be erased?" why "Followers copy their leader's log, so a leader that lacked the write would destroy it."
       request S1 x=1
       run until S1.commit = 1
       expect count(S*.terms = 1) = 3
-      note "S1, S2 and S3 store x=1, so it is committed. S4 and S5 are cut off, and miss it." at S3 offer "Crash S1 and reconnect" why "The client has been told that x=1 succeeded, so it must never be lost."
+      note "S1, S2 and S3 store x=1, so it is committed. S4 and S5 are cut off, and miss it." at S3 offer "Crash S1 and reconnect" title "S4 and S5 miss the write" why "The client has been told that x=1 succeeded, so it must never be lost."
       crash S1
       settle
       heal
       timeout S4
       run 5 ms
       expect S4.role = candidate and S4.terms = none
-      note "The leader crashes, and S4 times out first. Its log is empty, so as the leader it would erase x=1." at S4 why "S4 cannot know that its log is out of date, so nothing stops it from asking for votes."
+      note "The leader crashes, and S4 times out first. Its log is empty, so as the leader it would erase x=1." at S4 title "S4 times out, but lacks x=1" why "S4 cannot know that its log is out of date, so nothing stops it from asking for votes."
       run until S2.term = 2 and S3.term = 2
       run 3 ms
       expect S2.voted = none and S3.voted = none
-      note "S2 and S3 refuse, because their logs are more **up to date** than S4's." at S3 why "A voter compares the last entries of the two logs. The entry with the later term wins, and then the longer log."
+      note "S2 and S3 refuse, because their logs are more **up to date** than S4's." at S3 title "S2 and S3 refuse S4" why "A voter compares the last entries of the two logs. The entry with the later term wins, and then the longer log."
       settle
       expect leaders = none and count(S*.voted = S4) = 2
-      note "S4 gets only two votes. Any three voters would include one of the three servers that stored x=1." at S4 why "Two majorities of the same five servers always overlap."
+      note "S4 gets only two votes. Any three voters would include one of the three servers that stored x=1." at S4 title "S4 gets only two votes" why "Two majorities of the same five servers always overlap."
       run until leaders != none
       expect leaders = S2 and S2.term = 3
-      note "S2 times out next, and wins. Only a server that has x=1 could: this is the **election restriction**." at S2 offer "Write y=2" why "Every leader has all the committed entries from the start, so it never needs to fetch any."
+      note "S2 times out next, and wins. Only a server that has x=1 could: this is the **election restriction**." at S2 offer "Write y=2" title "The election restriction" why "Every leader has all the committed entries from the start, so it never needs to fetch any."
       request S2 y=2
       run until count(S*.commit = 2) = 4
       expect S4.kv.x = 1 and S5.kv.x = 1
-      note "S2 copies x=1 to S4 and S5 along with the next write. The committed write has survived." at S4 try "restart the old leader" "restart S1" why "A follower accepts an entry only after all the entries before it."
+      note "S2 copies x=1 to S4 and S5 along with the next write. The committed write has survived." at S4 try "restart the old leader" "restart S1" title "The committed write survives" why "A follower accepts an entry only after all the entries before it."
   - name: First election
     id: first-election
     description: Five servers need exactly one leader to order their writes. The ring around each server is a random timer. The first to time out asks for votes, and it needs three.
@@ -149,19 +149,19 @@ scenarios:
       topic raft
       servers 5
       seed 23
-      note "Five servers need one **leader** to order their writes, but they have none. Each ring is a random **election timer**." at S3 why "A server whose timer runs out asks the others for votes. Random timers make it unlikely that two ask at once."
+      note "Five servers need one **leader** to order their writes, but they have none. Each ring is a random **election timer**." at S3 title "Five servers need a leader" why "A server whose timer runs out asks the others for votes. Random timers make it unlikely that two ask at once."
       run until count(S*.role = candidate) >= 1
       run 4 ms
       expect S3.role = candidate
-      note "S3's timer runs out first. It becomes a **candidate** for term 1, votes for itself, and asks the others for votes." at S3 why "A term is a numbered period with at most one leader."
+      note "S3's timer runs out first. It becomes a **candidate** for term 1, votes for itself, and asks the others for votes." at S3 title "S3 becomes a candidate" why "A term is a numbered period with at most one leader."
       run until count(S*.voted = S3) = 4
       expect leaders = none
-      note "Each server gives its one vote in term 1 to the first candidate that asks, and restarts its timer." at S1 why "Restarting the timer gives the candidate time to win before anyone else competes."
+      note "Each server gives its one vote in term 1 to the first candidate that asks, and restarts its timer." at S1 title "The servers vote for S3" why "Restarting the timer gives the candidate time to win before anyone else competes."
       run until leaders != none
       expect leaders = S3 and S3.term = 1
-      note "Three of five votes are a **majority**, so S3 becomes the leader. No rival could get three as well." at S3 why "Any two majorities share a server, and that server votes only once in a term."
+      note "Three of five votes are a **majority**, so S3 becomes the leader. No rival could get three as well." at S3 title "S3 wins with a majority" why "Any two majorities share a server, and that server votes only once in a term."
       run 56 ms
-      note "S3 now sends regular **heartbeats**. Each one refills a follower's timer, so nobody starts another election." at S3 try "crash the leader" "crash S3" why "Heartbeats come several times within the shortest election timeout, so a single lost one does no harm."
+      note "S3 now sends regular **heartbeats**. Each one refills a follower's timer, so nobody starts another election." at S3 try "crash the leader" "crash S3" title "Heartbeats prevent another election" why "Heartbeats come several times within the shortest election timeout, so a single lost one does no harm."
   - name: Leader crashes
     id: leader-crashes
     description: The heartbeats stop, so the followers time out and elect a new leader.
@@ -175,18 +175,18 @@ scenarios:
       seed 23
       run until leaders != none
       settle
-      note "Every write goes through the leader, S3. How can the cluster survive without it?" at S3 offer "Crash S3" why "Followers cannot see a crash. They can only notice that the leader's heartbeats have stopped."
+      note "Every write goes through the leader, S3. How can the cluster survive without it?" at S3 offer "Crash S3" title "Every write goes through S3" why "Followers cannot see a crash. They can only notice that the leader's heartbeats have stopped."
       crash S3
       run 100 ms
       expect leaders = none and count(S*.role = follower) = 4
-      note "Nobody tells the followers. Until they time out and elect a new leader, the cluster accepts no writes." at S1 why "A shorter timeout would end the outage sooner, but would mistake more slow leaders for crashed ones."
+      note "Nobody tells the followers. Until they time out and elect a new leader, the cluster accepts no writes." at S1 title "No leader, no writes" why "A shorter timeout would end the outage sooner, but would mistake more slow leaders for crashed ones."
       run until count(S*.role = candidate) >= 1
       run 4 ms
       expect S1.role = candidate and S1.term = 2
-      note "S1 has waited too long for a heartbeat, so it starts term 2 and asks for votes." at S1 why "The higher term tells every server that S3's leadership is over."
+      note "S1 has waited too long for a heartbeat, so it starts term 2 and asks for votes." at S1 title "S1 asks for votes" why "The higher term tells every server that S3's leadership is over."
       run until leaders != none
       expect leaders = S1 and count(S*.term = 2) = 4
-      note "S1 wins term 2, so the cluster accepts writes again. This is **failover**." at S1 try "restart the old leader" "restart S3" why "The four remaining servers are still a majority of five, so the election did not need S3."
+      note "S1 wins term 2, so the cluster accepts writes again. This is **failover**." at S1 try "restart the old leader" "restart S3" title "Failover to S1" why "The four remaining servers are still a majority of five, so the election did not need S3."
   - name: Log replication
     id: log-replication
     description: The leader copies three commands to its followers and commits each one once a majority has stored it.
@@ -200,20 +200,20 @@ scenarios:
       seed 1
       timeout S1
       settle
-      note "A write stored on only one server could be lost in a crash. The leader, S1, must copy it to the others." at S1 offer "Write x=1" why "A write of the leader's own term is committed once a majority stores it. Every later leader then has it."
+      note "A write stored on only one server could be lost in a crash. The leader, S1, must copy it to the others." at S1 offer "Write x=1" title "One copy is not enough" why "A write of the leader's own term is committed once a majority stores it. Every later leader then has it."
       request S1 x=1
       run 4 ms
       expect S1.commit = 0
-      note "S1 appends x=1 to its log, and sends it to every follower. The client gets no answer yet." at S1 why "With only one copy, a single crash could still lose the write."
+      note "S1 appends x=1 to its log, and sends it to every follower. The client gets no answer yet." at S1 title "S1 sends x=1 to every follower" why "With only one copy, a single crash could still lose the write."
       run until S1.commit = 1
-      note "Two followers have acknowledged it. With S1's own copy, that is a majority, so x=1 is **committed**." at S1 why "The leader answers the client now, without waiting for the slowest followers."
+      note "Two followers have acknowledged it. With S1's own copy, that is a majority, so x=1 is **committed**." at S1 title "A majority stores x=1" why "The leader answers the client now, without waiting for the slowest followers."
       run until count(S*.commit = 1) = 5
-      note "The followers learn of the commit from S1's next message, and apply x=1 too." at S2 offer "Write twice more" why "Every message from the leader carries its commit index."
+      note "The followers learn of the commit from S1's next message, and apply x=1 too." at S2 offer "Write twice more" title "The followers apply x=1" why "Every message from the leader carries its commit index."
       request S1 y=2
       request S1 x=3
       run until count(S*.commit = 3) = 5
       expect same(S*.log)
-      note "All five servers have committed the same writes in the same order, so they hold the same data." at S1 try "write with two followers down" "crash S4" "crash S5" "request S1 y=4" why "Only the leader decides the order, and each follower applies its log from first entry to last."
+      note "All five servers have committed the same writes in the same order, so they hold the same data." at S1 try "write with two followers down" "crash S4" "crash S5" "request S1 y=4" title "Same writes, same order" why "Only the leader decides the order, and each follower applies its log from first entry to last."
   - name: Network partition
     id: network-partition
     description: The old leader is in the minority and cannot commit, while the majority elects a new leader.
@@ -227,24 +227,24 @@ scenarios:
       seed 1
       timeout S1
       settle
-      note "A **network partition** can separate a leader from most of its followers. Can both sides safely accept writes?" at S1 offer "Partition and write" why "A leader that is cut off keeps running, and cannot tell whether the others have replaced it."
+      note "A **network partition** can separate a leader from most of its followers. Can both sides safely accept writes?" at S1 offer "Partition and write" title "Can both sides safely accept writes?" why "A leader that is cut off keeps running, and cannot tell whether the others have replaced it."
       partition S1 S2 | S3 S4 S5
       request S1 x=3
       settle
       expect count(S*.terms = 1) = 2 and S1.commit = 0
-      note "S1 accepts x=3, but reaches only S2. Two copies are not a majority, so the write stays uncommitted." at S1 why "The client keeps waiting, and has not been told that x=3 succeeded."
+      note "S1 accepts x=3, but reaches only S2. Two copies are not a majority, so the write stays uncommitted." at S1 title "Two copies are not a majority" why "The client keeps waiting, and has not been told that x=3 succeeded."
       run until count(S*.role = leader) = 2
       expect S5.role = leader and S5.term = 2
-      note "The other three hear no heartbeats, so they elect S5 in term 2. Now two servers believe that they lead." at S5 offer "Write to S5" why "Raft allows one leader per term, and these two have different terms."
+      note "The other three hear no heartbeats, so they elect S5 in term 2. Now two servers believe that they lead." at S5 offer "Write to S5" title "The other three elect S5" why "Raft allows one leader per term, and these two have different terms."
       run 20 ms
       request S5 x=4
       run until S5.commit = 1
-      note "S5 reaches a majority, so it commits x=4. Only one side of a partition can ever do that." at S5 offer "Reconnect" why "Five servers cannot be split into two groups of three."
+      note "S5 reaches a majority, so it commits x=4. Only one side of a partition can ever do that." at S5 offer "Reconnect" title "S5 commits x=4" why "Five servers cannot be split into two groups of three."
       run 20 ms
       heal
       run until same(S*.log)
       expect S5.kv.x = 4 and S1.role = follower
-      note "S1 sees term 2 and steps down. Its write, x=3, was never confirmed, so x=4 safely replaces it." at S1 try "write to an isolated leader" "partition S5 | S1 S2 S3 S4" "request S5 x=5" why "Only two of five servers stored x=3, so no client was told that it had succeeded."
+      note "S1 sees term 2 and steps down. Its write, x=3, was never confirmed, so x=4 safely replaces it." at S1 try "write to an isolated leader" "partition S5 | S1 S2 S3 S4" "request S5 x=5" title "S1 steps down and drops x=3" why "Only two of five servers stored x=3, so no client was told that it had succeeded."
 actions:
   - verb: request
     label: Send a command

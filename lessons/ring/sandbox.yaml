@@ -19,39 +19,39 @@ scenarios:
       key-positions ann=40 bo=5 cy=14 di=23 ed=31 flo=46 gus=56 hal=66 ivy=73 jo=78 kim=87 lu=96
       lookup ann
       expect owner.ann = B and count(keys.* = 4) = 3
-      note "Three cache servers share twelve keys. Each key is **hashed** to a number. That number mod 3 picks its server." at formula hide database tally comparison slider offer "Add a server" why "Mod 3 is the remainder after dividing by 3, so it is always 0, 1 or 2: one value for each server."
+      note "Three cache servers share twelve keys. Each key is **hashed** to a number. That number mod 3 picks its server." at formula hide database tally comparison slider offer "Add a server" title "Hash mod 3 picks the server" why "Mod 3 is the remainder after dividing by 3, so it is always 0, 1 or 2: one value for each server."
       add D
       expect moved = 9 and uncached = 9 and owner.ann = A
-      note "Add server D, and mod 3 becomes mod 4. Now ann maps to server A." at formula why "The hash is still 40. It leaves a remainder of 1 when divided by 3, but 0 when divided by 4."
-      note "The nine dashed keys now map to a different server, but their cached data stays behind." at tally show tally hide hashes offer "Read every key" why "A key stays only if its hash has the same remainder for both 3 and 4. On average, one key in four does."
+      note "Add server D, and mod 3 becomes mod 4. Now ann maps to server A." at formula title "Mod 3 becomes mod 4" why "The hash is still 40. It leaves a remainder of 1 when divided by 3, but 0 when divided by 4."
+      note "The nine dashed keys now map to a different server, but their cached data stays behind." at tally show tally hide hashes offer "Read every key" title "Nine of twelve keys move" why "A key stays only if its hash has the same remainder for both 3 and 4. On average, one key in four does."
       read-all
       expect misses = 9 and uncached = 0
-      note "Reading a moved key is a **cache miss**. Nine of twelve reads go to the slow database, and that surge can overload it." at database show database why "The database is sized for the few reads that normally miss, not for three quarters of all keys at once."
+      note "Reading a moved key is a **cache miss**. Nine of twelve reads go to the slow database, and that surge can overload it." at database show database title "Cache misses flood the database" why "The database is sized for the few reads that normally miss, not for three quarters of all keys at once."
       go 0
       branch "Hash ring"
       scheme ring
       expect servers = A B C and uncached = 0
-      note "Instead, bend the hashes 0 to 99 into a **ring**. Hash the servers' names onto it too: B lands at 61." at "point/B/0" over show hashes hide owners bins database tally why "A position depends only on a name, never on how many servers there are."
+      note "Instead, bend the hashes 0 to 99 into a **ring**. Hash the servers' names onto it too: B lands at 61." at "point/B/0" over show hashes hide owners bins database tally title "Bend the hashes into a ring" why "A position depends only on a name, never on how many servers there are."
       lookup hal
       expect owner.hal = C
-      note "A key belongs to the next server clockwise: hal goes to server C. Every client calculates this itself, without a directory." at "key/hal" show owners bins hide hashes why "All clients use the same hash function, so they build the same ring as long as their lists of servers agree."
+      note "A key belongs to the next server clockwise: hal goes to server C. Every client calculates this itself, without a directory." at "key/hal" show owners bins hide hashes title "The next server clockwise" why "All clients use the same hash function, so they build the same ring as long as their lists of servers agree."
       lookup lu
       expect owner.lu = A
-      note "After 99 comes 0, so lu wraps around to server A. Click any key to find its server." at zero offer "Add a server" why "Each server owns the arc that ends at its position, so every key has exactly one owner."
+      note "After 99 comes 0, so lu wraps around to server A. Click any key to find its server." at zero offer "Add a server" title "After 99 comes 0" why "Each server owns the arc that ends at its position, so every key has exactly one owner."
       add D
       expect moved.keys = hal ivy jo and keys.D = 3
-      note "Server D lands at 82, and takes only the keys between B and itself. Drag D: which keys move?" at "point/D/0" why "No other position changes, so every other key still has the same next server clockwise."
+      note "Server D lands at 82, and takes only the keys between B and itself. Drag D: which keys move?" at "point/D/0" title "Server D lands at 82" why "No other position changes, so every other key still has the same next server clockwise."
       expect moved = 3 and moved.mod = 0.75
-      note "That is **consistent hashing**. Adding a 100th server moves about 1% of the keys. Mod N would move 99%." at tally show tally comparison hide bins offer "Read every key" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
+      note "That is **consistent hashing**. Adding a 100th server moves about 1% of the keys. Mod N would move 99%." at tally show tally comparison hide bins offer "Read every key" title "Consistent hashing moves few keys" why "That is the new server's fair share, so no scheme can move fewer keys and still spread them evenly."
       read-all
       expect misses = 3
-      note "Only three reads reach the database, instead of nine. The other keys are still cached where they were." at database show bins database offer "Remove B" why "Those nine keys still map to the servers that already have their data."
+      note "Only three reads reach the database, instead of nine. The other keys are still cached where they were." at database show bins database offer "Remove B" title "Three misses instead of nine" why "Those nine keys still map to the servers that already have their data."
       remove B
       expect moved.keys = ann ed flo gus and keys.D = 7 and uncached = 4
-      note "Remove server B, and only its own four keys move, to the next server clockwise." at "spot/B/0" hide tally database offer "Read every key" why "B's arc merges with the next one. A cache holds only copies, so losing a server costs some misses, but no data."
+      note "Remove server B, and only its own four keys move, to the next server clockwise." at "spot/B/0" hide tally database offer "Read every key" title "Only B's keys move" why "B's arc merges with the next one. A cache holds only copies, so losing a server costs some misses, but no data."
       read-all
       expect misses = 4 and uncached = 0 and keys.D = 7 and keys.C = 1
-      note "D refetches those keys, and now holds seven. C holds one: the load is uneven." at "point/D/0" show database try "more positions each" "vnodes 8" why "A few random positions divide a ring unevenly, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
+      note "D refetches those keys, and now holds seven. C holds one: the load is uneven." at "point/D/0" show database try "more positions each" "vnodes 8" title "The load is uneven" why "A few random positions divide a ring unevenly, and one neighbor inherits a whole arc. Virtual nodes, up next, fix both."
   - name: Virtual nodes
     id: virtual-nodes
     leads-to-course: yes
@@ -69,26 +69,26 @@ scenarios:
       key-positions ann=40 bo=5 cy=14 di=23 ed=31 flo=46 gus=56 hal=66 ivy=73 jo=78 kim=87 lu=96
       lookup ann
       expect owner.ann = B and keys.B = 4 and keys.C = 1
-      note "With one point each, the arcs are uneven. And if server B leaves, server D inherits all of its keys." at "point/D/0" hide tally offer "Use 4 points each" why "A single arc has a single neighbor clockwise, which must take the whole load."
+      note "With one point each, the arcs are uneven. And if server B leaves, server D inherits all of its keys." at "point/D/0" hide tally offer "Use 4 points each" title "One point each makes uneven arcs" why "A single arc has a single neighbor clockwise, which must take the whole load."
       vnodes 4
       expect count(points.* = 4) = 4
-      note "So hash each server to several points, called **virtual nodes**. A key still belongs to the next point clockwise." at "key/hal" offer "Remove B" why "B's four points are the hashes of B_0, B_1, B_2 and B_3, so every client still builds the same ring."
+      note "So hash each server to several points, called **virtual nodes**. A key still belongs to the next point clockwise." at "key/hal" offer "Remove B" title "Each server gets several virtual nodes" why "B's four points are the hashes of B_0, B_1, B_2 and B_3, so every client still builds the same ring."
       remove B
       expect moved = 3 and keys.A = 3 and keys.C = 3 and keys.D = 6
-      note "Now remove server B. Its arcs have different neighbors, so its three keys scatter over all three servers." at shares why "Each arc passes to the next point clockwise, and those points belong to different servers."
+      note "Now remove server B. Its arcs have different neighbors, so its three keys scatter over all three servers." at shares title "B's three keys scatter" why "Each arc passes to the next point clockwise, and those points belong to different servers."
       go 0
       branch "1,000 keys"
       vnodes 4
       keys 1000
       expect keys.A = 140 and keys.D = 430
-      note "With 1,000 keys, we see that four points are too few. Server D holds three times as many as server A." at shares over offer "Use 100 points each" why "A server's share is the sum of only four random arcs, so luck still matters."
+      note "With 1,000 keys, we see that four points are too few. Server D holds three times as many as server A." at shares over offer "Use 100 points each" title "Four points are too few" why "A server's share is the sum of only four random arcs, so luck still matters."
       vnodes 100
       expect spread < 1.12 and count(keys.* > 220) = 4
-      note "With 100 points each, long and short arcs average out. Every server is within 12% of its fair share." at shares offer "Remove B" why "The typical imbalance shrinks with the square root of the number of points: about 10% for 100 points."
+      note "With 100 points each, long and short arcs average out. Every server is within 12% of its fair share." at shares offer "Remove B" title "100 points even out the shares" why "The typical imbalance shrinks with the square root of the number of points: about 10% for 100 points."
       remove B
       expect moved = 248 and keys.A = 313 and keys.C = 317 and keys.D = 370
-      note "When server B leaves now, each survivor takes about a third of its keys." at shares why "B had 100 small arcs, and each went to whichever server came next."
-      note "Points cost only a little memory, so real caches often use 100 or more. Drag the slider to compare." at ring try "go back to one point" "vnodes 1" why "Every client keeps all the points in a sorted list. Ketama, a common scheme for memcached, gives each server 160."
+      note "When server B leaves now, each survivor takes about a third of its keys." at shares title "Each survivor takes about a third" why "B had 100 small arcs, and each went to whichever server came next."
+      note "Points cost only a little memory, so real caches often use 100 or more. Drag the slider to compare." at ring try "go back to one point" "vnodes 1" title "Points cost little memory" why "Every client keeps all the points in a sorted list. Ketama, a common scheme for memcached, gives each server 160."
   - name: Find a key
     id: find-a-key
     description: Each server has three points on the ring. A lookup walks clockwise until it has found three different servers.
@@ -102,14 +102,14 @@ scenarios:
       vnodes 3
       replicas 3
       keys 12
-      note "To survive crashes, k6 needs **replicas** on three different servers. But each server has three points on this ring." at "key/k6" hide slider why "The next three points clockwise might belong to the same server, and one crash would then lose every replica."
+      note "To survive crashes, k6 needs **replicas** on three different servers. But each server has three points on this ring." at "key/k6" hide slider title "Key k6 needs three replicas" why "The next three points clockwise might belong to the same server, and one crash would then lose every replica."
       trace k6
       run until lookups = 1
       expect owner.k6 = D
-      note "The first point clockwise from k6 belongs to server D. It owns the key, and stores the first replica." at "key/k6" why "Replication does not change a key's owner. It only adds servers after it."
+      note "The first point clockwise from k6 belongs to server D. It owns the key, and stores the first replica." at "key/k6" title "Server D stores the first replica" why "Replication does not change a key's owner. It only adds servers after it."
       run 20 s
       expect owners.k6 = D A B
-      note "The walk continues until it has three different servers: D, A and B. They are the key's **preference list**." at "key/k6" try "remove k6's owner" "remove D" "lookup k6" why "The lookup skips any point whose server already has a replica."
+      note "The walk continues until it has three different servers: D, A and B. They are the key's **preference list**." at "key/k6" try "remove k6's owner" "remove D" "lookup k6" title "The key's preference list" why "The lookup skips any point whose server already has a replica."
   - name: Add a server with mod N
     id: add-a-server-with-mod-n
     description: Going from three servers to four moves three quarters of the keys.
@@ -129,16 +129,16 @@ scenarios:
       label c C
       label d D
       label e E
-      note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at shares why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
+      note "With **mod N**, a key's server is its hash modulo the number of servers. Here, the hash is the key's number." at shares title "Placing keys with mod N" why "Consecutive numbers have consecutive remainders, so the keys are spread perfectly evenly."
       lookup k5
       expect owner.k5 = c
-      note "For k5, 5 mod 3 = 2. Counting from 0, that is server C." at lookup offer "Add a server" why "Every client numbers the servers in the same order, so all of them get the same answer."
+      note "For k5, 5 mod 3 = 2. Counting from 0, that is server C." at lookup offer "Add a server" title "Key k5 maps to server C" why "Every client numbers the servers in the same order, so all of them get the same answer."
       add d
       expect moved = 9 and keys.d = 3
-      note "Adding one server moves 9 of the 12 keys, although server D needs only 3." at shares why "The other six keys move between old servers, which does nothing for the balance."
+      note "Adding one server moves 9 of the 12 keys, although server D needs only 3." at shares title "Nine of 12 keys move" why "The other six keys move between old servers, which does nothing for the balance."
       lookup k5
       expect owner.k5 = b
-      note "Now 5 mod 4 = 1, so k5 has moved from one old server to another, for no benefit." at lookup try "add a fifth server" "add e" why "A key stays only if its hash has the same remainder for both sizes."
+      note "Now 5 mod 4 = 1, so k5 has moved from one old server to another, for no benefit." at lookup try "add a fifth server" "add e" title "Key k5 moves for no benefit" why "A key stays only if its hash has the same remainder for both sizes."
   - name: Add a server to a ring
     id: add-a-server-to-a-ring
     description: When a server joins or leaves, only the keys on its arc move.
@@ -158,16 +158,16 @@ scenarios:
       label e E
       label f F
       label g G
-      note "Servers come and go, and every key that moves must be copied or fetched again. How many of these 100 keys move?" at "point/c/0" hide slider why "Each server owns the arc that ends at its point."
+      note "Servers come and go, and every key that moves must be copied or fetched again. How many of these 100 keys move?" at "point/c/0" hide slider title "How many keys move?" why "Each server owns the arc that ends at its point."
       add e
       expect moved = 33 and keys.c = 3 and keys.a = 10 and keys.b = 54
-      note "Server E lands on the arc of server C, and takes 33 of its keys. The other servers lose none." at "point/e/0" why "A new point splits exactly one arc."
+      note "Server E lands on the arc of server C, and takes 33 of its keys. The other servers lose none." at "point/e/0" title "E takes 33 keys from C" why "A new point splits exactly one arc."
       add f
       expect moved = 20 and keys.e = 13 and keys.c = 3
-      note "Server F splits that arc again. All 20 of its keys come from server E." at "point/f/0" offer "Remove E" why "These keys now reach F before they reach E."
+      note "Server F splits that arc again. All 20 of its keys come from server E." at "point/f/0" offer "Remove E" title "F splits the arc again" why "These keys now reach F before they reach E."
       remove e
       expect moved = 13 and keys.c = 16
-      note "Server E leaves, and its 13 keys go to server C. Each change has affected just one arc." at "point/c/0" try "add a server with mod N" "scheme mod" "add g" why "Every key outside that arc still has the same next server clockwise."
+      note "Server E leaves, and its 13 keys go to server C. Each change has affected just one arc." at "point/c/0" try "add a server with mod N" "scheme mod" "add g" title "E's keys go to C" why "Every key outside that arc still has the same next server clockwise."
   - name: Load imbalance
     id: load-imbalance
     description: With one point per server, the shares differ widely. Virtual nodes even them out.
@@ -186,16 +186,16 @@ scenarios:
       label d D
       label e E
       expect keys.b = 451 and keys.d = 47
-      note "With one random point per server, the arcs differ widely. Server B owns 451 keys, and server D only 47." at shares hide tally offer "Add a server" why "Hashing spreads the points at random, not at equal distances."
+      note "With one random point per server, the arcs differ widely. Server B owns 451 keys, and server D only 47." at shares hide tally offer "Add a server" title "The arcs differ widely" why "Hashing spreads the points at random, not at equal distances."
       add e
       expect keys.b = 451 and keys.c = 25
-      note "A new server relieves only one neighbor, server C. The busiest, server B, keeps all 451 keys." at shares offer "Use 5 points each" why "A new point splits whichever arc it lands on, whether or not that server needs help."
+      note "A new server relieves only one neighbor, server C. The busiest, server B, keeps all 451 keys." at shares offer "Use 5 points each" title "A new server relieves one neighbor" why "A new point splits whichever arc it lands on, whether or not that server needs help."
       vnodes 5
       expect keys.d = 341 and keys.b = 111
-      note "Five **virtual nodes** each help, but the busiest server still owns three times as many keys as the idlest." at shares offer "Use 200 points each" why "Five random arcs are too few to average out."
+      note "Five **virtual nodes** each help, but the busiest server still owns three times as many keys as the idlest." at shares offer "Use 200 points each" title "Five virtual nodes are too few" why "Five random arcs are too few to average out."
       vnodes 200
       expect spread < 1.3
-      note "With 200 each, no server is more than 30% above the average." at shares try "remove server A" "remove a" why "Each server owns many small arcs, so the long and short ones average out."
+      note "With 200 each, no server is more than 30% above the average." at shares try "remove server A" "remove a" title "200 virtual nodes reduce the imbalance" why "Each server owns many small arcs, so the long and short ones average out."
   - name: Bounded loads
     id: bounded-loads
     description: No server may hold more than 5 of the 20 keys. A key skips any server that is already full when the key is placed.
@@ -215,14 +215,14 @@ scenarios:
       label d D
       label e E
       expect count(keys.* > 5) = 0
-      note "A long arc can overload its server. With **bounded loads**, no server may hold more than 5 of these 20 keys." at shares hide slider why "The average is 4 keys, and the bound allows 1.25 times that."
+      note "A long arc can overload its server. With **bounded loads**, no server may hold more than 5 of these 20 keys." at shares hide slider title "At most 5 keys per server" why "The average is 4 keys, and the bound allows 1.25 times that."
       trace k11
       step
       expect keys.a = 5
-      note "The next point clockwise from k11 belongs to server A, but that server was already full." at "box/a" why "Keys are placed one at a time, and five others reached A first."
+      note "The next point clockwise from k11 belongs to server A, but that server was already full." at "box/a" title "Server A is already full" why "Keys are placed one at a time, and five others reached A first."
       run 20 s
       expect owner.k11 = c
-      note "So k11 continues clockwise to the first server that had room, server C." at "box/c" try "raise the load bound" "bound 2" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
+      note "So k11 continues clockwise to the first server that had room, server C." at "box/c" try "raise the load bound" "bound 2" title "Key k11 continues to server C" why "The bound limits each server's load, at the cost of moving some keys away from their nearest server."
 members: servers
 
 actions:
