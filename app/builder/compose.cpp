@@ -204,21 +204,20 @@ private:
     }
 
     void addWorksheetText() {
-        bool hasSequence = false;
-        for (const PanelOption& option : panels_.options())
-            if (option.name == spaceTimePanelName || option.name == "ballots")
-                hasSequence = hasSequence || option.isShown;
-        if (document_.showsLegend)
-            startingState_ = text::join(startingState(document_, hasSequence), " ");
+        if (document_.showsLegend) {
+            startingState_ = text::join(startingState(document_, panels_.options()), " ");
+            givenRules_ = givenRules(*document_.run);
+        }
         for (std::size_t i = 0; i < texts_.size(); ++i)
             if (hasBlanks(document_, i) && texts_[i].question.empty())
-                texts_[i].question = defaultQuestion(document_, i, hasSequence);
+                texts_[i].question = defaultQuestion(document_, i, panels_.options());
     }
 
     std::vector<figures::LegendItem> withStartingState(
         std::vector<figures::LegendItem> legend) const {
         if (!startingState_.empty())
             legend.insert(legend.begin(), figures::LegendItem{startingState_});
+        if (!givenRules_.empty()) legend.insert(legend.begin(), figures::LegendItem{givenRules_});
         return legend;
     }
 
@@ -323,6 +322,18 @@ private:
         }
     }
 
+    void editBlankLabels(Figure& figure, std::size_t index, PlacedFrame& placed) {
+        Frame frame = document_.frames[index];
+        frame.offsets = withRenamedItems(std::move(frame.offsets));
+        frame.labels = withRenamedItems(std::move(frame.labels));
+        if (!frame.labels.empty()) {
+            const Figure solved =
+                drawPanels(slotOf(index), panels_.unwordedSolutionOf(index), false);
+            frame.labels = wordingWithoutAnswers(frame, figure, solved);
+        }
+        placed.labels = editLabels(figure, frame, document_.run->setup());
+    }
+
     void addText(Figure& figure, std::size_t index, PlacedFrame& placed) const {
         const FrameText& text = texts_[index];
         const Rect& area = placed.area;
@@ -352,7 +363,8 @@ private:
         Figure figure = drawPanels(slotOf(index), diagram, placed.isBlank);
         std::set<std::string> items;
         if (placed.isBlank) {
-            anonymize(figure);
+            editBlankLabels(figure, index, placed);
+            anonymize(figure, placed.labels);
         } else {
             for (const drawing::Mark& mark : figure.marks)
                 if (mark.role != drawing::Role::decoration) items.insert(mark.id.key());
@@ -381,6 +393,7 @@ private:
     std::vector<Fork> forks_;
     std::vector<FrameText> texts_;
     std::string startingState_;
+    std::string givenRules_;
     std::vector<double> gutters_;  // of each panel, unless the frames share it
     std::vector<figures::LegendItem> legend_;
     std::map<double, double> captionHeights_;  // by width

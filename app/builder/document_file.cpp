@@ -30,8 +30,6 @@ namespace {
 
 constexpr int figureFormat = 1;
 constexpr const char* absentPrefix = "absent-";
-// In the order of theme::Kind.
-constexpr const char* figureThemes[] = {"light", "dark", "projector", "print"};
 constexpr std::pair<const char*, bool Document::*> figureSwitches[] = {
     {"labels", &Document::showsLabels},
     {"captions", &Document::showsCaptions},
@@ -143,7 +141,7 @@ private:
             document_.size = slides::allUses[fields.oneOf("size", names).value_or(0)];
         }
         if (!fields.textIfAny("theme").empty()) {
-            const std::vector<std::string> names(std::begin(figureThemes), std::end(figureThemes));
+            const std::vector<std::string> names(theme::kindNames.begin(), theme::kindNames.end());
             document_.theme = static_cast<theme::Kind>(fields.oneOf("theme", names).value_or(0));
         }
     }
@@ -312,7 +310,7 @@ std::string figureFrontMatter(const Document& document) {
     if (!document.altText.empty()) text += "alt: " + yamlQuoted(document.altText) + '\n';
     if (!document.panels.empty()) text += "panels: " + yamlList(document.panels) + '\n';
     text += fmt::format("size: {}\ntheme: {}\n", nameOf(document.size),
-                        figureThemes[static_cast<std::size_t>(document.theme)]);
+                        theme::kindNames[static_cast<std::size_t>(document.theme)]);
     for (const auto& [name, member] : figureSwitches)
         if (document.*member != Document().*member)
             text += fmt::format("{}: {}\n", name, document.*member);

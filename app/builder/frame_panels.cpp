@@ -142,7 +142,7 @@ void FramePanels::measureBrackets() {
     for (std::size_t frame = 0; frame < document_.frames.size(); ++frame) {
         const std::vector<Bracket>& brackets = document_.frames[frame].brackets;
         if (brackets.empty()) continue;
-        for (const figures::Panel& panel : panelsOf(frame, false).panels) {
+        for (const figures::Panel& panel : panelsOf(frame, false, true).panels) {
             const drawing::Size own = bracketSpace(panel, brackets);
             drawing::Size& most = bracketSpace_[panel.name];
             most = {std::max(most.width, own.width), std::max(most.height, own.height)};
@@ -192,7 +192,8 @@ void FramePanels::readCharts(const figures::ChartSpec& spec, const std::string& 
 }
 
 figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
-    figures::Diagram diagram = panelsOf(frame, isBlank);
+    // A new text may give an answer away, so a blank frame gets its own after the layout.
+    figures::Diagram diagram = panelsOf(frame, isBlank, !isBlank);
     const std::vector<Bracket> none;  // they may give an answer away
     for (figures::Panel& panel : diagram.panels)
         addBrackets(panel, isBlank ? none : document_.frames[frame].brackets,
@@ -200,7 +201,11 @@ figures::Diagram FramePanels::diagramOf(std::size_t frame, bool isBlank) {
     return diagram;
 }
 
-figures::Diagram FramePanels::panelsOf(std::size_t frame, bool isBlank) {
+figures::Diagram FramePanels::unwordedSolutionOf(std::size_t frame) {
+    return panelsOf(frame, false, false);
+}
+
+figures::Diagram FramePanels::panelsOf(std::size_t frame, bool isBlank, bool isReworded) {
     state_.needs.blanks = isBlank;
     std::erase(state_.framePanels, figures::answerKeyPanelName);
     if (!isBlank && hasBlanks(document_, frame))
@@ -217,7 +222,7 @@ figures::Diagram FramePanels::panelsOf(std::size_t frame, bool isBlank) {
                               written.callouts.empty() && written.labels.empty() &&
                               figures::restsBeforeSending(moment_, {});
     figures::Edits edits = editsOf(document_, document_.frames[frame], state_, keyEvents_[frame]);
-    if (isBlank) edits.labels.clear();  // they may give an answer away
+    if (!isReworded) edits.labels.clear();
     state_.edits = resolveEdits(std::move(edits), moment_);
     figures::Diagram diagram = topic_.diagram(moment_, state_);
     std::vector<figures::Panel> shown;

@@ -25,9 +25,11 @@ public:
     // Has one panel for each option that is shown; those that this frame lacks have no placements.
     // Moves the run to the frame, and is valid until the run moves again.
     figures::Diagram diagramOf(std::size_t frame, bool isBlank);
+    // Without the author's texts for labels.
+    figures::Diagram unwordedSolutionOf(std::size_t frame);
 
 private:
-    figures::Diagram panelsOf(std::size_t frame, bool isBlank);
+    figures::Diagram panelsOf(std::size_t frame, bool isBlank, bool isReworded);
     void measureBrackets();
     Moment momentOf(std::size_t frame) const;
     void listOptions();

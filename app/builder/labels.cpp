@@ -159,6 +159,7 @@ std::vector<PlacedLabel> editLabels(drawing::Figure& figure, const Frame& frame,
     std::vector<PlacedLabel> all;
     for (drawing::Mark& mark : figure.marks) {
         for (PlacedLabel& label : labelsOfMark(mark, frame)) {
+            label.mark = static_cast<std::size_t>(&mark - figure.marks.data());
             const auto text = frame.labels.find(label.key);
             if (text == frame.labels.end()) {
                 label.name = nameShownBy(label, mark, setup);
@@ -178,6 +179,24 @@ std::vector<PlacedLabel> editLabels(drawing::Figure& figure, const Frame& frame,
         }
     }
     return all;
+}
+
+Wording wordingWithoutAnswers(const Frame& frame, const drawing::Figure& blank,
+                              const drawing::Figure& solved) {
+    const auto textsOf = [&](const drawing::Figure& figure) {
+        std::map<std::string, std::vector<std::string>> texts;
+        for (const drawing::Mark& mark : figure.marks)
+            for (PlacedLabel& label : labelsOfMark(mark, frame))
+                texts[label.key] = std::move(label.lines);
+        return texts;
+    };
+    auto asked = textsOf(blank);
+    auto answered = textsOf(solved);
+    Wording kept = frame.labels;
+    std::erase_if(kept, [&](const auto& label) {
+        return !label.second.empty() && asked[label.first] != answered[label.first];
+    });
+    return kept;
 }
 
 drawing::Mark labelAlone(drawing::Mark mark, const PlacedLabel& label) {

@@ -10,6 +10,11 @@ namespace lockstep::builder {
 std::vector<PlacedLabel> editLabels(drawing::Figure& figure, const Frame& frame,
                                     const Setup& setup);
 
+// The frame's new texts for labels that read the same on the worksheet as in its solution. Any
+// other could give an answer away. Both figures are drawn without those texts.
+Wording wordingWithoutAnswers(const Frame& frame, const drawing::Figure& blank,
+                              const drawing::Figure& solved);
+
 // A copy of the mark with only this label, or with everything else.
 drawing::Mark labelAlone(drawing::Mark mark, const PlacedLabel& label);
 drawing::Mark withoutLabel(drawing::Mark mark, const PlacedLabel& label);

@@ -143,7 +143,8 @@ Form optionsForm(BuilderController& controller) {
                     {{Theme::light, "Light"},
                      {Theme::dark, "Dark"},
                      {Theme::projector, "Projector"},
-                     {Theme::print, "Print"}},
+                     {Theme::print, "Print"},
+                     {Theme::mono, "Black and white"}},
                     setTheme);
     return options.form();
 }

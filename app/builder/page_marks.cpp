@@ -14,7 +14,12 @@ using drawing::Point;
 using drawing::Rect;
 using drawing::Size;
 
-void anonymize(Figure& figure) {
+void anonymize(Figure& figure, std::vector<PlacedLabel>& labels) {
+    for (PlacedLabel& label : labels) {
+        const drawing::Mark& mark = figure.marks[label.mark];
+        for (std::string& key : label.parts)
+            key = "part-" + std::to_string(mark.find(key) - mark.parts.data());
+    }
     std::size_t number = 0;
     for (drawing::Mark& mark : figure.marks) {
         mark.id = {"shape", ++number};
@@ -35,6 +40,7 @@ void addToPage(Figure& page, Figure frame, std::size_t index, const std::set<std
         callout.mark += page.marks.size();
         if (callout.itemMark) *callout.itemMark += page.marks.size();
     }
+    const std::size_t firstMark = page.marks.size();
     std::map<std::string, std::size_t> indexes;
     for (drawing::Mark& mark : frame.marks) {
         indexes.emplace(mark.id.key(), page.marks.size());
@@ -46,7 +52,7 @@ void addToPage(Figure& page, Figure frame, std::size_t index, const std::set<std
         page.marks.push_back(std::move(mark));
     }
     for (PlacedLabel& label : placed.labels)
-        label.mark = indexes[label.id.key()];
+        label.mark = placed.isBlank ? firstMark + label.mark : indexes[label.id.key()];
 }
 
 Rect paintedBy(const Figure& figure) {

@@ -7,7 +7,7 @@
 namespace lockstep::builder {
 
 // Names and descriptions end up in the exported file, where they would give the answers away.
-void anonymize(drawing::Figure& figure);
+void anonymize(drawing::Figure& figure, std::vector<PlacedLabel>& labels);
 
 // Moves a frame's marks to the page, and records where its items, labels and callouts are there.
 void addToPage(drawing::Figure& page, drawing::Figure frame, std::size_t index,

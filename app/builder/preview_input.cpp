@@ -2,9 +2,11 @@
 #include "builder/preview_input.h"
 
 #include <map>
+#include <set>
 #include <utility>
 
 #include "builder/hiding.h"
+#include "builder/renaming.h"
 
 namespace lockstep::builder {
 
@@ -64,6 +66,34 @@ Popup PreviewInput::click(drawing::Point point, Activation how) {
     for (std::size_t i = 0; i < frames.size(); ++i)
         if (contains(frames[i].area, point)) controller_.select(i);
     return {};
+}
+
+Popup PreviewInput::editNeighbor(int direction) {
+    if (!focused_) return {};
+    const auto labelOf = [this](const Target& target) {
+        return target.label ? &controller_.composition().frames[target.frame].labels[*target.label]
+                            : nullptr;
+    };
+    const auto nameOf = [&](const Target& target) {
+        const PlacedLabel* label = labelOf(target);
+        return label ? label->name : editableName(target.id);
+    };
+    const std::string edited = nameOf(*focused_);
+    std::vector<const Target*> order;
+    std::set<std::string> names;
+    std::ptrdiff_t current = 0;
+    for (const Target& target : targets_) {
+        const std::string name = nameOf(target);
+        const bool isLine = labelOf(target) && labelOf(target)->lines.size() == 1;
+        if (edited.empty() ? !name.empty() || !isLine : name.empty() || !names.insert(name).second)
+            continue;
+        if (edited.empty() ? &target == focused_ : name == edited) current = std::ssize(order);
+        order.push_back(&target);
+    }
+    const std::ptrdiff_t next = current + (direction < 0 ? -1 : 1);
+    if (next < 0 || next >= std::ssize(order)) return {};
+    focused_ = order[static_cast<std::size_t>(next)];
+    return activate(*focused_, Activation::edit);
 }
 
 bool PreviewInput::startDrag(drawing::Point point) {

@@ -34,6 +34,10 @@ public:
     // Returns nothing for a key that the preview does not use.
     std::optional<Popup> pressKey(const KeyPress& key);
 
+    // For Tab, once the focused label has been edited. A name leads to the next name, and any other
+    // label to the next of those. Nothing opens after the last.
+    Popup editNeighbor(int direction);
+
     // Returns false if nothing can be moved here, so that the whole figure can be dragged out.
     bool startDrag(drawing::Point point);
     void dragTo(drawing::Point point);

@@ -13,6 +13,7 @@
 #include "builder/story.h"
 #include "drawing/bounds.h"
 #include "figures/frame_traits.h"
+#include "figures/starting_items.h"
 #include "kernel/hash.h"
 #include "kernel/network_events.h"
 #include "kernel/step_words.h"
@@ -87,6 +88,10 @@ class ItemIdentities {
 public:
     ItemIdentities(Timeline& run, const lesson::RunPosition& at) {
         lesson::moveTo(run, at);
+        for (const auto& [key, identity] : figures::startingItems(run.start())) {
+            const std::size_t slash = key.find('/');
+            add(key.substr(0, slash), key.substr(slash + 1), "given " + identity);
+        }
         addMessages(run.start(), 0);
         if (run.stepCount() == 0) return;
         run.visitSteps(
@@ -104,15 +109,15 @@ public:
         return found == identities_.end() ? std::nullopt : std::optional(found->second);
     }
 
-    // Returns 0 if the item is not in this run.
-    std::uint32_t numberOf(const std::string& identity) const {
+    // Its number, or the name of an event. Empty if the item is not in this run.
+    std::string numberOf(const std::string& identity) const {
         const auto found = numbers_.find(identity);
-        return found == numbers_.end() ? 0 : found->second;
+        return found == numbers_.end() ? "" : found->second;
     }
 
 private:
-    void add(const char* kind, std::uint32_t number, const std::string& contents) {
-        const auto [entry, isNew] = identities_.try_emplace(drawing::ItemId(kind, number).key());
+    void add(const std::string& kind, const std::string& number, const std::string& contents) {
+        const auto [entry, isNew] = identities_.try_emplace(kind + '/' + number);
         if (!isNew) return;
         entry->second = fingerprintOf(
             Digest().add(fmt::format("{} {} {}", kind, contents, ++repeats_[kind + contents])));
@@ -127,11 +132,13 @@ private:
             contents =
                 fmt::format("{} {}{} {}{}", message.kind, world.setup().name(message.from),
                             message.fromRole, world.setup().name(message.to), message.toRole);
+            // Any earlier event changes a timestamp.
+            if (figures::frameTraitsOf(world.setup().scenario.topic).drawsOwnEvents) return;
             for (const auto& field : message.fields)
                 contents += ' ' + field.second;
         });
         for (const auto& [id, contents] : sent)
-            add("message", id, contents);
+            add("message", std::to_string(id), contents);
     }
 
     void addStep(const Timeline& run, Step step, const Events& events) {
@@ -144,17 +151,17 @@ private:
         // A decision is the same event whichever reply completes its quorum.
         for (const Event& event : events)
             if (!event.deciders.empty()) contents = eventIdentity(event, run.setup());
-        add("event", step, contents);
+        add("event", std::to_string(step), contents);
         // A message that is lost as it is sent is never in flight.
         for (const Event& event : events) {
             if (event.kind != &network::lost) continue;
-            add("message", static_cast<MessageId>(event.number("message")),
+            add("message", std::to_string(event.number("message")),
                 fmt::format("{} {}", contents, event.number("to")));
         }
     }
 
     std::map<std::string, std::string> identities_;  // by item key
-    std::map<std::string, std::uint32_t> numbers_;   // by identity
+    std::map<std::string, std::string> numbers_;     // by identity
     std::map<std::string, std::uint32_t> repeats_;   // by contents
 };
 
@@ -163,6 +170,7 @@ struct NumberedKey {
     std::string prefix;
     std::string item;  // "message/12" or "event/41"
     std::string suffix;
+    bool isNamed = false;  // "event/A-2"
 };
 
 std::optional<NumberedKey> splitNumberedKey(const std::string& key) {
@@ -171,6 +179,12 @@ std::optional<NumberedKey> splitNumberedKey(const std::string& key) {
         {"lost/", "message/"},    {"request/", "event/"},  {"response/", "event/"},
         {"event/", "event/"},     {"labels/", "event/"}};
     constexpr const char* digits = "0123456789";
+    for (const std::string prefix : {"event/", "labels/"}) {
+        if (!key.starts_with(prefix) || key.find_first_of(digits) == prefix.size()) continue;
+        const std::size_t end = std::min(key.size(), key.find_first_of("/#", prefix.size()));
+        return NumberedKey{prefix, "event/" + key.substr(prefix.size(), end - prefix.size()),
+                           key.substr(end), true};
+    }
     const std::size_t begin = key.find_first_of(digits);
     const auto kind = kinds.find(key.substr(0, begin));
     if (begin == std::string::npos || kind == kinds.end()) return std::nullopt;
@@ -223,9 +237,9 @@ private:
         const std::string key = absentKey.substr(colon + 1);
         if (fingerprint == fingerprintOfGivens(changed_.run->setup().scenario)) return {key};
         const auto numbered = splitNumberedKey(key);
-        const std::uint32_t number = identitiesOf(changed_).numberOf(fingerprint);
-        if (!numbered || number == 0) return {absentKey, true};
-        return {numbered->prefix + std::to_string(number) + numbered->suffix};
+        const std::string number = identitiesOf(changed_).numberOf(fingerprint);
+        if (!numbered || number.empty()) return {absentKey, true};
+        return {numbered->prefix + number + numbered->suffix};
     }
 
     // Finds an item of the original run in the changed one.
@@ -233,6 +247,7 @@ private:
         const auto numbered = splitNumberedKey(key);
         if (!numbered || isNumberedByTopic(numbered->prefix)) return {key};
         const auto identity = identitiesOf(original_).identityOf(numbered->item);
+        if (!identity && numbered->isNamed) return {key};
         return find((identity ? *identity : fingerprintOfGivens(original_.run->setup().scenario)) +
                     ':' + key);
     }

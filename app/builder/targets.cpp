@@ -234,7 +234,9 @@ figures::Form targetMenu(BuilderController& controller, const Target& target) {
     const auto editor = targetEditor(controller, target);
     std::vector<MenuEntry> menu;
     const bool isBracket = bracketIndexOf(target.id).has_value();
-    if (target.isInDiagram() && !isBracket) menu = diagramItemMenu(controller, target.id);
+    const bool isBlank = controller.composition().frames[target.frame].isBlank;
+    if (target.isInDiagram() && !isBracket && !isBlank)
+        menu = diagramItemMenu(controller, target.id);
     const bool renames = editor && editor->title == renameTitle;
     if (editor)
         menu.push_back(formEntry(isBracket ? "Edit bracket…"

@@ -125,7 +125,9 @@ Form labelForm(BuilderController& controller, const PlacedLabel& label) {
     Form form = editorForm("Label", {}, apply);
     for (const std::string& line : label.lines)
         form.fields.push_back(lineField("Line " + std::to_string(form.fields.size() + 1), line));
-    if (form.fields.size() == 1) form.fields.front().label = "Text";
+    if (form.fields.size() > 1) return form;
+    form.fields.front().label = "Text";
+    form.style = Form::Style::inPlace;
     return form;
 }
 
@@ -206,6 +208,7 @@ Form namesForm(BuilderController& controller, const std::string& only) {
         form.fields.push_back(
             lineField(name, controller.document().run->setup().label(name), name));
     form.hint = "Names change in every frame and caption. The run stays the same.";
+    if (!only.empty()) form.style = Form::Style::inPlace;
     return form;
 }
 

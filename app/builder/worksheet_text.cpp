@@ -20,6 +20,12 @@ namespace {
 constexpr std::size_t maxListedSteps = 24;
 constexpr std::size_t maxListedInputs = 12;
 
+bool showsSequence(const std::vector<PanelOption>& panels) {
+    return std::ranges::any_of(panels, [](const PanelOption& panel) {
+        return panel.isShown && (panel.name == spaceTimePanelName || panel.name == "ballots");
+    });
+}
+
 // Script text, with the names that the diagram shows.
 std::string withDisplayNames(std::string_view script, const Setup& setup) {
     std::string result;
@@ -170,26 +176,6 @@ void addInputsBetween(std::vector<std::string>& sentences, Timeline& run,
                             " not listed.");
 }
 
-// The settings and flaws in which this world differs from the topic's defaults.
-void addRunRules(std::vector<std::string>& sentences, const Timeline& run) {
-    const TopicInfo& topic = run.topic().info();
-    for (const Setting& setting : run.setup().scenario.dials) {
-        const auto dial =
-            std::find_if(topic.dials.begin(), topic.dials.end(),
-                         [&](const DialInfo& one) { return one.name == setting.name; });
-        if (dial == topic.dials.end() || dial->defaultText == setting.value) continue;
-        auto [id, value] = splitOwner(dial - topic.dials.begin(), setting.value, topic);
-        // A SETTING=VALUE pair has no space before its unit.
-        if (dial->hasOwner()) value = toText(*dial, id.atStart(run));
-        sentences.push_back(
-            session::describeSetting(topic, id).label + ": " +
-            withDisplayNames(session::valueLabel(topic, *dial, value), run.setup()) + '.');
-    }
-    for (std::size_t i = 0; i < topic.flaws.size(); ++i)
-        if (run.start().flaws().has(i))
-            sentences.push_back(std::string("Flaw: ") + topic.flaws[i].title + '.');
-}
-
 // Each entry is written as TERM or TERM:COMMAND.
 std::string startingLog(const std::string& log) {
     if (log.empty() || log == "none") return "an empty log";
@@ -267,10 +253,11 @@ std::vector<std::string> describeGivens(const Setup& setup) {
 
 }  // namespace
 
-std::vector<std::string> startingState(const Document& document, bool hasSequenceDiagram) {
+std::vector<std::string> startingState(const Document& document,
+                                       const std::vector<PanelOption>& panels) {
     const Setup& setup = document.run->setup();
     const bool drawsGivens = figures::frameTraitsOf(setup.scenario.topic).drawsGivens;
-    if (drawsGivens || (document.frames.size() > 1 && !hasSequenceDiagram)) return {};
+    if (drawsGivens || (document.frames.size() > 1 && !showsSequence(panels))) return {};
     return describeGivens(setup);
 }
 
@@ -284,15 +271,45 @@ void migrateStartingStateWording(Document& document) {
     }
 }
 
-std::string defaultQuestion(const Document& document, std::size_t frame, bool hasSequenceDiagram) {
+std::string givenRules(const Timeline& run) {
+    const TopicInfo& topic = run.topic().info();
+    const auto drawn = figures::frameTraitsOf(topic.id).drawnSettings;
+    std::vector<std::string> sentences;
+    for (const Setting& setting : run.setup().scenario.dials) {
+        const auto dial = std::ranges::find(topic.dials, setting.name, &DialInfo::name);
+        if (dial == topic.dials.end() || dial->defaultText == setting.value ||
+            std::ranges::count(drawn, setting.name) > 0)
+            continue;
+        auto [id, value] = splitOwner(dial - topic.dials.begin(), setting.value, topic);
+        // A SETTING=VALUE pair has no space before its unit.
+        if (dial->hasOwner()) value = toText(*dial, id.atStart(run));
+        sentences.push_back(
+            session::describeSetting(topic, id).label + ": " +
+            withDisplayNames(session::valueLabel(topic, *dial, value), run.setup()) + '.');
+    }
+    for (std::size_t i = 0; i < topic.flaws.size(); ++i)
+        if (run.start().flaws().has(i))
+            sentences.push_back(std::string("Flaw: ") + topic.flaws[i].title + '.');
+    return text::join(sentences, " ");
+}
+
+std::string defaultQuestion(const Document& document, std::size_t frame,
+                            const std::vector<PanelOption>& panels) {
     Timeline& run = *document.run;
     const lesson::RunPosition& at = document.frames[frame].at;
+    const std::string& topic = run.setup().scenario.topic;
     std::vector<std::string> sentences;
-    if (frame <= 1) addRunRules(sentences, run);
-    const bool drawsInputs = (hasSequenceDiagram && document.frames[frame].firstStep <= 1) ||
-                             figures::frameTraitsOf(run.setup().scenario.topic).drawsOwnEvents;
+    // Otherwise, they are in the legend.
+    if (const std::string rules = givenRules(run);
+        frame <= 1 && !document.showsLegend && !rules.empty())
+        sentences.push_back(rules);
+    const auto first = std::ranges::find(panels, true, &PanelOption::isShown);
+    const std::string question(
+        figures::worksheetQuestion(topic, first == panels.end() ? "" : first->name));
+    const bool drawsInputs = (showsSequence(panels) && document.frames[frame].firstStep <= 1) ||
+                             figures::frameTraitsOf(topic).drawsOwnEvents;
     if (drawsInputs || at.step == 0) {
-        sentences.emplace_back("Fill in the blanks.");
+        sentences.push_back(question);
         return text::join(sentences, " ");
     }
     lesson::RunPosition from{0, 0, {}};
@@ -300,8 +317,9 @@ std::string defaultQuestion(const Document& document, std::size_t frame, bool ha
         if (leadsTo(run, document.frames[i].at, at)) from = document.frames[i].at;
     addInputsBetween(sentences, run, from, at);
     lesson::moveTo(run, at);
-    const std::string time = run.time() == Time{} ? "" : " (" + toMilliseconds(run.time()) + " ms)";
-    sentences.push_back("Fill in the state after step " + std::to_string(at.step) + time + '.');
+    if (run.time() > from.time)
+        sentences.push_back("The time is now " + toMilliseconds(run.time()) + " ms.");
+    sentences.push_back(question);
     return text::join(sentences, " ");
 }
 

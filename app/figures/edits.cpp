@@ -7,6 +7,7 @@
 
 #include "drawing/item_children.h"
 #include "figures/aliases.h"
+#include "figures/clocks/starting_items.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/sequence_story.h"
 #include "figures/notation.h"
@@ -247,6 +248,11 @@ std::vector<HideChoice> hideableNames(const Moment& moment) {
     return names;
 }
 
+std::vector<StartingItem> startingItems(const AnyWorld& start) {
+    if (start.setup().scenario.topic == "clocks") return clocks::givenItems(start);
+    return {};
+}
+
 std::string withPlainBallots(std::string text, const Moment& moment) {
     std::vector<Spoiler> none;
     renumberBallots(text, none, *resolveEdits({.hasPlainBallots = true}, moment));
@@ -256,6 +262,18 @@ std::string withPlainBallots(std::string text, const Moment& moment) {
 std::string inNotationOf(const Figure& figure, std::string text, const Moment& moment) {
     if (!paxos::showsPlainBallots(figure)) return text;
     return withPlainBallots(std::move(text), moment);
+}
+
+Form inNotationOf(const Figure& figure, Form form, const Moment& moment) {
+    if (!paxos::showsPlainBallots(figure)) return form;
+    const auto edits = resolveEdits({.hasPlainBallots = true}, moment);
+    std::vector<Spoiler> none;
+    renumberBallots(form.title, none, *edits);
+    for (auto& [name, value] : form.details)
+        renumberBallots(value, none, *edits);
+    for (Form::Button& button : form.buttons)
+        renumberBallots(button.label, none, *edits);
+    return form;
 }
 
 void unifyNotation(Figure& figure, const Moment& moment) {

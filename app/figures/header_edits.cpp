@@ -2,8 +2,10 @@
 #include "figures/header_edits.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/message.h"
+#include "base/next_name.h"
 #include "base/precondition.h"
 #include "base/text.h"
 #include "kernel/characters.h"
@@ -150,13 +152,24 @@ std::optional<std::uint32_t> readSize(std::string_view typed) {
     return 1U << *exponent;
 }
 
+std::string nextName(const Scenario& scenario, std::vector<std::string> names) {
+    std::vector<std::string> taken;
+    for (std::string& name : names) {
+        const auto label = scenario.labels.find(name);
+        if (name.size() == 1 && label != scenario.labels.end() && label->second.size() == 1)
+            taken.push_back(std::exchange(name, label->second));
+    }
+    taken.insert(taken.end(), names.begin(), names.end());
+    return text::nextName(taken);
+}
+
 void addNode(Scenario& scenario) {
     std::vector<std::string> taken = nodeNamesIn(scenario);
-    std::string name = nextName(taken);
+    std::string name = nextName(scenario, taken);
     const auto isLabel = [&](const auto& entry) { return entry.second == name; };
     while (std::any_of(scenario.labels.begin(), scenario.labels.end(), isLabel)) {
         taken.push_back(name);
-        name = nextName(taken);
+        name = nextName(scenario, taken);
     }
     if (auto bounds = rangeBounds(scenario); !bounds.empty()) {
         bounds.push_back(std::max(text::nameAfter(bounds.back()), bounds.back() + 'm'));

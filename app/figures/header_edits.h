@@ -8,7 +8,6 @@
 #include <string_view>
 #include <vector>
 
-#include "base/next_name.h"
 #include "figures/form.h"
 
 namespace lockstep {
@@ -36,7 +35,8 @@ Edit settingActionEdit(const TopicInfo& topic, std::string_view name, const std:
 // Reads a whole number, or a power of two as exercises write it: "2^7", "7 bits" or "m = 7".
 std::optional<std::uint32_t> readSize(std::string_view typed);
 
-using text::nextName;
+// An unused name that continues the ones on screen: D after a, b and c if those show as A, B and C.
+std::string nextName(const Scenario& scenario, std::vector<std::string> names);
 void addNode(Scenario& scenario);
 // Also removes every label, setting and `given` option that refers to the node.
 void removeNode(Scenario& scenario, const std::string& name, const TopicInfo& topic);

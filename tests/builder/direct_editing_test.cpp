@@ -127,7 +127,7 @@ TEST_F(DirectEditing, KeysMoveALabelAndItsMenuResetsIt) {
     EXPECT_FALSE(editor->isModified());
 }
 
-TEST_F(DirectEditing, EditedTextIsSavedButStaysOffTheWorksheet) {
+TEST_F(DirectEditing, EditedTextIsSavedAndStaysOnTheWorksheetUnlessItIsAnAnswer) {
     open("space-time");
     type(placeOf("message/1/label"), "Secret label");
     type(placeOf("labels/4"), "Secret state");
@@ -137,7 +137,8 @@ TEST_F(DirectEditing, EditedTextIsSavedButStaysOffTheWorksheet) {
     EXPECT_EQ(editor->document().run->setup().label("S2"), "Bo");
     expectSameAfterSaving();
     editor->edit([](Document& next) { next.isWorksheet = true; });
-    EXPECT_FALSE(shows("Secret"));
+    EXPECT_TRUE(shows("Secret label"));
+    EXPECT_FALSE(shows("Secret state"));
 }
 
 TEST_F(DirectEditing, EditsFollowTheirMessageAndReturnWithIt) {

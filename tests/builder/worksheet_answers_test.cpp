@@ -196,7 +196,8 @@ TEST(WorksheetInputs, IncludeTheStartingState) {
 
 TEST(WorksheetInputs, IncludeActionsAndTheirTimes) {
     EXPECT_THAT(worksheetText("topic breaker\ntrip consecutive 2\nfail\nrun 6 s\nsucceed", "trace"),
-                ::testing::HasSubstr("Consecutive, 2. Actions: “fail”, “succeed” at 6000 ms."));
+                ::testing::AllOf(::testing::HasSubstr("Trip rule: Consecutive, 2."),
+                                 ::testing::HasSubstr("Actions: “fail”, “succeed” at 6000 ms.")));
 }
 
 TEST(WorksheetInputs, CommonActionsAreSentences) {
@@ -223,9 +224,9 @@ TEST(WorksheetInputs, AQuestionSaysWhatHappenedSinceThePreviousFrame) {
     document.isWorksheet = true;
     document.frames = {Frame{{0, 2, {}}}, Frame{{0, 13, {}}}};
     const std::string question = compose(document, figuresOfRun(document)).frames[1].caption;
-    for (const char* input : {"A2→P1, A1→P1.", "step 13"})
+    for (const char* input : {"A2→P1, A1→P1.", "The time is now", "What has each acceptor"})
         EXPECT_THAT(question, ::testing::HasSubstr(input));
-    for (const char* other : {"pizza", "romise", "eject", "crashes", "→A3"})
+    for (const char* other : {"pizza", "Promise", "promises", "eject", "crashes", "→A3"})
         EXPECT_THAT(question, ::testing::Not(::testing::HasSubstr(other)));
 }
 

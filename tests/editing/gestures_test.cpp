@@ -189,11 +189,15 @@ TEST(Drafts, AViolationRulesAStateOutOnlyWithoutFlaws) {
 }
 
 TEST(HeaderEdits, NamesContinueTheirPattern) {
-    EXPECT_EQ(figures::nextName({"a", "b", "c"}), "d");
-    EXPECT_EQ(figures::nextName({"S3", "S1", "S2"}), "S4");
-    EXPECT_EQ(figures::nextName({"web-08"}), "web-09");
-    EXPECT_EQ(figures::nextName({"Host A"}), "Host B");
-    EXPECT_EQ(figures::nextName({"Oslo", "Lima"}), "S3");
+    EXPECT_EQ(figures::nextName({}, {"a", "b", "c"}), "d");
+    EXPECT_EQ(figures::nextName({}, {"S3", "S1", "S2"}), "S4");
+    EXPECT_EQ(figures::nextName({}, {"web-08"}), "web-09");
+    EXPECT_EQ(figures::nextName({}, {"Host A"}), "Host B");
+    EXPECT_EQ(figures::nextName({}, {"Oslo", "Lima"}), "S3");
+    Scenario capitals;
+    capitals.labels = {{"a", "A"}, {"b", "B"}, {"c", "C"}};
+    EXPECT_EQ(figures::nextName(capitals, {"a", "b", "c"}), "D");
+    EXPECT_EQ(figures::nextName(capitals, {"a", "b", "c", "D"}), "E");
 }
 
 TEST(HeaderEdits, RemovingANodeRemovesEveryReference) {

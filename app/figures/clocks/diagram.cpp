@@ -111,7 +111,7 @@ private:
             return;
         }
         if (pitch >= 112 && column >= 70) textSize_ = size::body;
-        if (clocks_.vector && clocks_.hybrid) sequence.labelHeight = 3 * textSize_ + 30;
+        if (clocks_.vector && clocks_.expectsHybrid) sequence.labelHeight = 3 * textSize_ + 30;
     }
 
     EventNumber numberOf(EventId id) const { return world_.has(id) ? world_.event(id).place : 0; }

@@ -162,7 +162,7 @@ ShownClocks shownClocks(const Figure& figure, bool hasTime) {
         return findMark(figure, ItemId("clock", name).key()) != nullptr;
     };
     return {has("lamport"), has("vector"), has("hybrid") && (hasTime || !has("lamport")),
-            has("physical")};
+            has("physical"), has("hybrid")};
 }
 
 bool hasPhysicalTime(const World& world) {

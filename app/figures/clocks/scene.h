@@ -23,6 +23,7 @@ struct ShownClocks {
     bool vector = false;
     bool hybrid = false;
     bool physical = false;
+    bool expectsHybrid = false;  // its timestamps appear once time has passed
 };
 
 // Process lines that are closer than this have no room for timestamps between them.

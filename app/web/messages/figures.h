@@ -209,6 +209,9 @@ struct SetField : Command, msg::FieldChange {
     std::size_t form;
 };
 struct SubmitForm : Command {};
+struct SubmitAndMove : Command {
+    int direction;
+};
 struct PressButton : Command, msg::Index {};
 struct CloseForm : Command {};
 

@@ -116,6 +116,10 @@ void FigureBuilder::addPopupActions() {
             popup_.setField(request.index, request.value);
     });
     actions_.on<builder_action::SubmitForm>([this] { popup_.submitForm(); });
+    actions_.on<builder_action::SubmitAndMove>([this](const auto& request) {
+        popup_.submitForm();
+        if (!popup_.form()) showPopup(preview_.editNeighbor(request.direction));
+    });
     actions_.on<builder_action::PressButton>(
         [this](const auto& request) { popup_.pressButton(request.index); });
     actions_.on<builder_action::CloseForm>([this] { popup_.closeForm(); });

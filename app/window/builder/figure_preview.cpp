@@ -44,6 +44,7 @@ FigurePreview::FigurePreview(builder::BuilderController& controller, const Look&
     popupHost_.changed.subscribe(lifetime_, [this] {
         popupHost_.form() ? qApp->installEventFilter(this) : qApp->removeEventFilter(this);
     });
+    popups_.onTab = [this](int direction) { open(input_.editNeighbor(direction)); };
     connect(&look, &Look::changed, this, &FigurePreview::fit);
     refresh();
 }

@@ -25,7 +25,8 @@ FormWidget* makeDiagramForm(session::DiagramController& diagram, const Look& loo
     if (form.fields.empty() || isInPlace(Kind::choice))
         return makeFormMenu(diagram, look, window, [&](const auto& item) { diagram.rename(item); });
     if (isInPlace(Kind::text) || isInPlace(Kind::number))
-        return makeInPlaceEditor(diagram, look, window);
+        return makeInPlaceEditor(diagram, look, window,
+                                 [&diagram](int direction) { diagram.submitAndMove(direction); });
     return makeFormPopup(diagram, look, window);
 }
 
@@ -82,9 +83,11 @@ void FormView::refresh() {
     const session::OpenForm* open = session_.diagram().form();
     if (!open || shown_ || !isActive()) return;
     item_ = QString::fromStdString(open->item);
-    const bool isDocked =
+    const bool canDock =
         dock_ && !session_.isSettingUp() && open->form.style != figures::Form::Style::inPlace;
-    const Dock dock = isDocked ? dock_() : Dock{window_, {}};
+    const std::optional<Dock> other = canDock ? dock_() : std::nullopt;
+    const bool isDocked = other.has_value();
+    const Dock dock = other.value_or(Dock{window_, {}});
     shown_ = makeDiagramForm(session_.diagram(), look_, dock.window);
     // At a presentation's text size, a server's menu would fill the screen.
     if (!window_->styleSheet().isEmpty() && widget()->isWindow())

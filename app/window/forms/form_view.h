@@ -30,12 +30,12 @@ public:
 
     // The stage whose figure the anchors of forms refer to.
     void setStage(stage::Stage& stage);
-    // Outside Set up, menus and popups then open at the top left of an area, not at their item.
+    // Outside Set up, menus and popups open at the top left of a dock, if there is one.
     struct Dock {
         QWidget* window;
         QRect area;  // in global coordinates
     };
-    void setDock(std::function<Dock()> dock) { dock_ = std::move(dock); }
+    void setDock(std::function<std::optional<Dock>()> dock) { dock_ = std::move(dock); }
     // Whether the controller currently serves this window.
     bool isActive() const { return session_.isInputWindow(window_); }
     // Call before passing input to the controller. A form opens at the global position `origin`,
@@ -60,7 +60,7 @@ private:
     const Look& look_;
     QWidget* window_;
     QPointer<stage::Stage> stage_;
-    std::function<Dock()> dock_;
+    std::function<std::optional<Dock>()> dock_;
     FormWidget* shown_ = nullptr;
     QString item_;
     QPoint origin_;

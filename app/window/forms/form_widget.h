@@ -45,8 +45,9 @@ private:
 FormWidget* makeFormMenu(session::FormHost& host, const Look& look, QWidget* window,
                          const std::function<void(const std::string&)>& doubleClick = {});
 FormWidget* makeFormPopup(session::FormHost& host, const Look& look, QWidget* window);
-FormWidget* makeInPlaceEditor(session::DiagramController& diagram, const Look& look,
-                              QWidget* window);
+// Tab calls `submitAndMove` with 1, and Shift+Tab with -1.
+FormWidget* makeInPlaceEditor(session::FormHost& host, const Look& look, QWidget* window,
+                              const std::function<void(int)>& submitAndMove);
 
 // Adds an entry for each button, with a mnemonic or with the reason why it is disabled.
 void addMenuEntries(QMenu& menu, const std::vector<figures::Form::Button>& buttons,

@@ -34,17 +34,25 @@ void HostedPopups::refresh() {
     closeWidget();
     if (!host_.form()) return;
     const figures::Form& form = host_.form()->form;
-    shown_ = form.submit ? makeFormPopup(host_, look_, parent_->window())
-                         : makeFormMenu(host_, look_, parent_->window());
+    const auto submitAndMove = [this](int direction) {
+        host_.submitForm();
+        if (!host_.form() && onTab) onTab(direction);
+    };
+    const bool isInPlace = form.style == figures::Form::Style::inPlace;
+    QWidget* window = parent_->window();
+    shown_ = isInPlace     ? makeInPlaceEditor(host_, look_, window, submitAndMove)
+             : form.submit ? makeFormPopup(host_, look_, window)
+                           : makeFormMenu(host_, look_, window);
     widget_ = &shown_->widget();
-    shown_->openAt(form.style == figures::Form::Style::editor ? over_
-                                                              : QRect(corner_, QSize(1, 1)));
+    const bool covers = isInPlace || form.style == figures::Form::Style::editor;
+    shown_->openAt(covers ? over_ : QRect(corner_, QSize(1, 1)));
 }
 
 void HostedPopups::closeWidget() {
     QWidget* closing = std::exchange(widget_, nullptr);
     if (!closing) return;
     shown_->detach();
+    if (!closing->isWindow() && closing->hasFocus()) parent_->setFocus();
     closing->hide();
     closing->deleteLater();
 }

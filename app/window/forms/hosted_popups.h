@@ -23,6 +23,9 @@ public:
     // Says where the forms that the host opens by itself appear.
     void placeBelow(const QWidget& button);
 
+    // Called after Tab has submitted an in-place form, with 1 or -1.
+    std::function<void(int)> onTab;
+
 private:
     void refresh();
     void closeWidget();

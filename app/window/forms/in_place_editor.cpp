@@ -19,10 +19,11 @@ namespace {
 
 class InPlaceEditor final : public QLineEdit, public FormWidget {
 public:
-    InPlaceEditor(session::DiagramController& diagram, const Look& look, QWidget* window)
+    InPlaceEditor(session::FormHost& owner, const Look& look, QWidget* window,
+                  std::function<void(int)> submitAndMove)
         : QLineEdit(window),
-          FormWidget(diagram),
-          diagram_(diagram),
+          FormWidget(owner),
+          submitAndMove_(std::move(submitAndMove)),
           look_(look),
           field_(current()->form.fields.front()),
           panel_(new QFrame(window)),
@@ -40,7 +41,7 @@ public:
         addChips(current()->form);
         connect(this, &QObject::destroyed, panel_, &QObject::deleteLater);
         connect(this, &QLineEdit::textChanged, this, [this] {
-            if (current()) diagram_.setField(0, text().toStdString());
+            if (current()) host().setField(0, text().toStdString());
             if (current()) refresh(anchor_);
         });
     }
@@ -102,7 +103,7 @@ protected:
 
 private:
     void submit() const {
-        if (current()) diagram_.submitForm();
+        if (current()) host().submitForm();
     }
 
     void step(int direction) {
@@ -114,12 +115,10 @@ private:
         if (!current()) return false;
         switch (key.key()) {
             case Qt::Key_Return:
-            case Qt::Key_Enter: current()->isBlank ? diagram_.submitAndMove(1) : submit(); break;
-            case Qt::Key_Escape: diagram_.closeForm(); break;
-            case Qt::Key_Tab:
-                diagram_.submitAndMove(key.modifiers() & Qt::ShiftModifier ? -1 : 1);
-                break;
-            case Qt::Key_Backtab: diagram_.submitAndMove(-1); break;
+            case Qt::Key_Enter: current()->isBlank ? submitAndMove_(1) : submit(); break;
+            case Qt::Key_Escape: host().closeForm(); break;
+            case Qt::Key_Tab: submitAndMove_(key.modifiers() & Qt::ShiftModifier ? -1 : 1); break;
+            case Qt::Key_Backtab: submitAndMove_(-1); break;
             case Qt::Key_Up: step(1); break;
             case Qt::Key_Down: step(-1); break;
             default: return false;
@@ -161,7 +160,7 @@ private:
         }
     }
 
-    session::DiagramController& diagram_;
+    std::function<void(int)> submitAndMove_;
     const Look& look_;
     figures::FormField field_;
     QRect anchor_;
@@ -173,9 +172,9 @@ private:
 
 }  // namespace
 
-FormWidget* makeInPlaceEditor(session::DiagramController& diagram, const Look& look,
-                              QWidget* window) {
-    return new InPlaceEditor(diagram, look, window);
+FormWidget* makeInPlaceEditor(session::FormHost& host, const Look& look, QWidget* window,
+                              const std::function<void(int)>& submitAndMove) {
+    return new InPlaceEditor(host, look, window, submitAndMove);
 }
 
 }  // namespace lockstep::window

@@ -94,10 +94,15 @@ function chooseNodeAt(store: Store, form: Form, event: MouseEvent): boolean {
     return nodes.some((node) => entryOf(node) !== undefined);
 }
 
-function InPlace({ form, field, anchor }: { form: Form; field: FormField; anchor: DOMRect }) {
+interface InPlaceProps extends Pick<PopupProps, 'form' | 'send'> {
+    field: FormField;
+    anchor: DOMRect;
+}
+
+function InPlace({ form, field, anchor, send: sendToOwner }: InPlaceProps) {
     const store = useStore();
-    const send: Store['send'] = (command) => {
-        store.send(command);
+    const send: PopupProps['send'] = (command) => {
+        sendToOwner(command);
         const movesOn =
             command.call === 'pressButton' ||
             (command.call === 'submitAndMove' && command.direction > 0);
@@ -211,7 +216,7 @@ interface PopupProps {
     send: (
         command: Extract<
             Command,
-            { call: 'setField' | 'submitForm' | 'pressButton' | 'closeForm' }
+            { call: 'setField' | 'submitForm' | 'submitAndMove' | 'pressButton' | 'closeForm' }
         >,
     ) => void;
     anchor?: DOMRect | undefined;
@@ -285,9 +290,6 @@ export function FormView({ form }: { form: Form }) {
     const store = useStore();
     const picture = store.diagrams.get(0)?.picture;
     const anchor = picture && form.anchor && toScreen(picture, form.anchor);
-    const [first] = form.fields;
-    if (form.style === 'inPlace' && anchor && (first?.kind === 'text' || first?.kind === 'number'))
-        return <InPlace form={form} field={first} anchor={anchor} />;
     return (
         <FormPopup
             form={form}
@@ -300,7 +302,15 @@ export function FormView({ form }: { form: Form }) {
     );
 }
 
-export function FormPopup({ form, send, anchor, takesPressOutside = () => false }: PopupProps) {
+export function FormPopup(props: PopupProps) {
+    const { form, anchor } = props;
+    const [first] = form.fields;
+    if (form.style === 'inPlace' && anchor && (first?.kind === 'text' || first?.kind === 'number'))
+        return <InPlace form={form} send={props.send} field={first} anchor={anchor} />;
+    return <FormDialog {...props} />;
+}
+
+function FormDialog({ form, send, anchor, takesPressOutside = () => false }: PopupProps) {
     const isLive = form.style === 'live';
     const isEditor = form.style === 'editor';
     const ref = useRef<HTMLFormElement>(null);

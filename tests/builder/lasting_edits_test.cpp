@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// An edit stays with its item through changes to the run, worksheet mode and a new size.
+#include <gmock/gmock.h>
+
+#include <random>
+
+#include "base/text.h"
+#include "builder/document_file.h"
+#include "builder/preview_input.h"
+
+namespace lockstep::builder {
+namespace {
+
+// A space-time diagram whose events and messages all have labels of their own.
+struct Drawing {
+    std::array<std::vector<std::pair<std::string, std::string>>, 3> events;  // label and kind
+    int count = 0;
+
+    void addEvent(std::size_t process, std::size_t index, const std::string& kind) {
+        auto& own = events.at(process);
+        own.insert(own.begin() + static_cast<std::ptrdiff_t>(std::min(index, own.size())),
+                   {'e' + std::to_string(++count), kind});
+    }
+    // Sent first or received last, so that it closes no cycle.
+    void addAtRandom(std::mt19937& random) {
+        const std::size_t process = random() % 3;
+        if (random() % 2 == 0) return addEvent(process, random() % 4, "local");
+        const std::string message = "msg" + std::to_string(count);
+        addEvent(process, 0, "send:" + message);
+        addEvent((process + 1 + random() % 2) % 3, 99, "receive:" + message);
+    }
+
+    std::string file() const {
+        std::string script =
+            "---\npanels: [events, vector]\nframes:\n  - step: 0\n---\ntopic clocks\nservers A B "
+            "C\n";
+        for (char process = 'A'; const auto& own : events) {
+            std::vector<std::string> kinds;
+            for (const auto& [label, kind] : own) {
+                kinds.push_back(kind);
+                script += "label " + (process + ('-' + std::to_string(kinds.size()))) + ' ' +
+                          label + '\n';
+                if (kind.starts_with("send:"))
+                    script += "label " + kind.substr(5) + " m" + kind.substr(8) + '\n';
+            }
+            if (!kinds.empty())
+                script +=
+                    "given " + std::string(1, process) + " events=" + text::join(kinds, ",") + '\n';
+            ++process;
+        }
+        return script;
+    }
+};
+
+class LastingEdits : public ::testing::Test {
+protected:
+    Document read(const std::string& file) {
+        std::vector<Fault> errors;
+        const auto result = readDocument(file, topics, errors);
+        EXPECT_TRUE(result) << errors.front().message << '\n' << file;
+        return result.value();
+    }
+    void open(const std::string& file) {
+        const Document document = read(file);
+        editor.emplace(document, *drawn.find(document.run->topic().info().id));
+    }
+    const std::vector<PlacedLabel>& labels() { return editor->composition().frames.back().labels; }
+    // Each label that has been moved, by its first line.
+    std::map<std::string, double> movedLabels() {
+        std::map<std::string, double> moved;
+        for (const PlacedLabel& label : labels())
+            if (label.offset.x != 0) moved[label.lines.front()] = label.offset.x;
+        return moved;
+    }
+    void moveAtRandom(std::mt19937& random) {
+        const std::vector<PlacedLabel> all = labels();
+        editor->edit([&](Document& next) {
+            for (const PlacedLabel& label : all) {
+                const char initial = label.lines.front().front();
+                if (label.isMovable && (initial == 'e' || initial == 'm') && random() % 3 > 0)
+                    next.frames.back().offsets[label.key] = {
+                        1.0 + static_cast<double>(random() % 20), 0};
+            }
+        });
+    }
+
+    Catalog topics = allTopics();
+    figures::FigureCatalog drawn = figures::allFigures();
+    std::optional<BuilderController> editor;
+};
+
+TEST_F(LastingEdits, MovedLabelsFollowTheirItemsThroughRandomChanges) {
+    std::size_t checked = 0;
+    for (unsigned seed = 1; seed <= 20; ++seed) {
+        std::mt19937 random(seed);
+        Drawing drawing;
+        for (int i = 0; i < 3; ++i)
+            drawing.addAtRandom(random);
+        open(drawing.file());
+        for (int change = 0; change < 3; ++change) {
+            moveAtRandom(random);
+            const auto before = movedLabels();
+            drawing.addAtRandom(random);
+            SCOPED_TRACE(drawing.file());
+            editor->replaceRun(read(drawing.file()).run);
+            EXPECT_THAT(editor->reminder(), ::testing::Not(::testing::HasSubstr("no longer")));
+            ASSERT_EQ(movedLabels(), before);
+            open(writeDocument(editor->document()));
+            ASSERT_EQ(movedLabels(), before);
+            checked += before.size();
+        }
+    }
+    EXPECT_GT(checked, 100U);
+}
+
+TEST_F(LastingEdits, AWorksheetAndAnotherSizeKeepMovedLabels) {
+    Drawing drawing;
+    drawing.addEvent(0, 0, "send:msg1");
+    drawing.addEvent(1, 0, "receive:msg1");
+    open(drawing.file());
+    const auto message =
+        std::ranges::find(labels(), std::vector<std::string>{"m1"}, &PlacedLabel::lines);
+    ASSERT_NE(message, labels().end());
+    editor->edit([key = message->key](Document& next) {
+        next.frames[0].offsets[key] = {7, 0};
+        next.frames[0].labels[key] = "order";
+    });
+    editor->edit([](Document& next) { next.isWorksheet = true; });
+    ASSERT_TRUE(editor->composition().frames[0].isBlank);
+    const std::map<std::string, double> expected{{"order", 7}};
+    EXPECT_EQ(movedLabels(), expected);
+    editor->edit([](Document& next) { next.size = slides::Use::column; });
+    EXPECT_EQ(movedLabels(), expected);
+}
+
+TEST_F(LastingEdits, TabGoesThroughEachNameOnce) {
+    Drawing drawing;
+    drawing.addEvent(0, 0, "local");
+    drawing.addEvent(2, 0, "local");
+    open(drawing.file());
+    PreviewInput preview(*editor);
+    const auto first = std::ranges::find_if(preview.targets(), [&](const Target& target) {
+        return target.label && !labels()[*target.label].name.empty();
+    });
+    ASSERT_NE(first, preview.targets().end());
+    std::vector<std::string> renamed;
+    for (Popup popup = preview.click(first->area.center(), PreviewInput::Activation::edit);
+         popup.form && renamed.size() < 9; popup = preview.editNeighbor(1)) {
+        EXPECT_EQ(popup.form->style, figures::Form::Style::inPlace);
+        renamed.push_back(popup.form->fields.at(0).value);
+        ASSERT_EQ(popup.form->submit({"new " + renamed.back()}, 0).error, "");
+    }
+    EXPECT_THAT(renamed, ::testing::UnorderedElementsAre("A", "B", "C", "e1", "e2"));
+}
+
+TEST_F(LastingEdits, AThreeFrameRingWorksheetHasABlankForEachKey) {
+    open(
+        "---\nworksheet: true\nframes:\n  - step: 0\n  - step: 1\n  - step: 2\n---\n"
+        "topic ring\nservers A B C\nvnodes 1\nkeys 12\njoin D\nleave B\n");
+    EXPECT_EQ(editor->composition().frames[1].caption, "D joins. Which server owns each key?");
+    editor->showSolution(true);
+    const auto namesOwner = [](const drawing::Mark& mark) { return mark.find("owner") != nullptr; };
+    EXPECT_EQ(std::ranges::count_if(editor->composition().figure.marks, namesOwner), 3 * 12);
+}
+
+}  // namespace
+}  // namespace lockstep::builder
