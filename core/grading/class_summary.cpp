@@ -37,7 +37,8 @@ std::string firstMistakeIn(const exercises::Sheet& sheet,
 std::string answerText(const lesson::Ask& ask, const lesson::AnswerKey& key,
                        const lesson::Answer& answer) {
     if (key.sheet) return firstMistakeIn(*key.sheet, answer.typed);
-    if (!answer.typed.empty()) return answer.typed.substr(0, maxNameLength);
+    if (!answer.typed.empty())
+        return key.label(answer.typed.substr(0, maxNameLength));
     std::vector<std::string> choices;
     for (const std::size_t choice : answer.picked) {
         if (choices.size() < ask.choices.size())

@@ -205,7 +205,10 @@ Grade gradeTyped(const Ask& ask, const AnswerKey& key, const Answer& answer) {
 
 std::optional<AnswerKey> findKey(const Ask& ask, const Timeline& after,
                                  Step before, std::vector<Fault>& faults) {
-    return KeyFinder(ask, after, before, faults).find();
+    auto key = KeyFinder(ask, after, before, faults).find();
+    if (key && ask.kind == AskKind::click)
+        key->setup = std::make_shared<const Setup>(after.setup().scenario);
+    return key;
 }
 
 std::string toText(const Answer& answer) {

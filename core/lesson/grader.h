@@ -23,6 +23,12 @@ struct AnswerKey {
     std::vector<std::size_t> order;  // of `order`: choices as they belong
     std::vector<bool> comesTrue;     // by choice, whatever its reason
     std::shared_ptr<const exercises::Sheet> sheet = {};  // `fill` and `mark`
+    std::shared_ptr<const Setup> setup = {};             // `click`
+
+    // A clicked answer is saved by name, but the diagram shows its label.
+    std::string label(const std::string& name) const {
+        return setup ? setup->label(name) : name;
+    }
 };
 
 // Reads it off. `before` is the step at which the outcome began. Nothing, and

@@ -51,15 +51,6 @@ QuestionResult resultOfQuestion(PieceKey place, const Ask& ask,
     return result;
 }
 
-// A clicked answer is saved by name, but the diagram showed its label.
-void useLabels(const Setup& setup, QuestionResult& result) {
-    if (result.ask->kind != AskKind::click) return;
-    for (auto* names : {&result.given, &result.firstGiven, &result.right}) {
-        for (std::string& name : *names)
-            name = setup.label(name);
-    }
-}
-
 void addRetiredTask(const ReleasedTask& task, const Progress& progress,
                     Results& results) {
     const PieceKey place = task.mark.place;
@@ -118,8 +109,8 @@ std::vector<std::string> rightWords(const Ask& ask, const AnswerKey& key) {
     if (ask.kind != AskKind::click) return wordsOfAll(ask, right);
     std::vector<std::string> servers;
     for (const std::size_t at : right)
-        servers.push_back(ask.choices[at].value);
-    return servers.empty() ? std::vector{key.value} : servers;
+        servers.push_back(key.label(ask.choices[at].value));
+    return servers.empty() ? std::vector{key.label(key.value)} : servers;
 }
 
 std::vector<std::string> givenWords(const Ask& ask, const AnswerKey& key,
@@ -136,7 +127,7 @@ std::vector<std::string> givenWords(const Ask& ask, const AnswerKey& key,
         return describe(*key.sheet, values);
     }
     const Answer answer = answerFrom(ask, given.given);
-    if (!answer.typed.empty()) return {answer.typed};
+    if (!answer.typed.empty()) return {key.label(answer.typed)};
     return wordsOfAll(ask, answer.picked);
 }
 
@@ -187,7 +178,6 @@ Results resultsOf(const Lesson& lesson, const Progress& progress,
         for (const PagePlayer::Question& asked : player.questions()) {
             results.questions.push_back(resultOfQuestion(
                 {page, asked.piece}, *asked.ask, asked.key, progress));
-            useLabels(run->setup(), results.questions.back());
         }
     }
     return results;

@@ -77,7 +77,10 @@ std::uint32_t answerPatternOf(const Problem& problem) {
                            : std::to_string(option - item.options.begin()));
         }
     } else {
-        auto words = lesson::rightWords(problem.ask(), problem.key);
+        // Patterns are saved, so they must not depend on labels.
+        lesson::AnswerKey key = problem.key;
+        key.setup = nullptr;
+        auto words = lesson::rightWords(problem.ask(), key);
         if (problem.ask().kind != lesson::AskKind::order)
             std::ranges::sort(words);
         for (const std::string& word : words)

@@ -13,8 +13,9 @@
 
 namespace lockstep::testing {
 
-inline std::string rightAnswer(const lesson::Ask& ask, const lesson::AnswerKey& key) {
+inline std::string rightAnswer(const lesson::Ask& ask, lesson::AnswerKey key) {
     using lesson::AskKind;
+    key.setup = nullptr;  // a click is saved by name, not by label
     if (key.sheet) return encode(*key.sheet, solutionOf(*key.sheet));
     if (ask.kind == AskKind::number || ask.kind == AskKind::click)
         return lesson::rightWords(ask, key).front();

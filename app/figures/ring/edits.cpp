@@ -92,12 +92,10 @@ std::string RingEdits::newServerName(Position position) const {
         const std::string numbered = names[0].substr(0, digit) + written(position);
         if (std::count(names.begin(), names.end(), numbered) == 0) return numbered;
     }
-    // Servers that are shown as A, B and C are followed by D, even if their names are a, b and c.
-    if (!names.empty() && names.back().size() == 1 && setup_->label(names.back()).size() == 1)
-        names.push_back(setup_->label(names.back()));
-    while (appearsInLabels(setup_->scenario, nextName(names)))
-        names.push_back(nextName(names));
-    return nextName(names);
+    do {
+        names.push_back(nextName(setup_->scenario, names));
+    } while (appearsInLabels(setup_->scenario, names.back()));
+    return names.back();
 }
 
 // The new server gets as many virtual nodes as the others, unless they were all placed by hand.

@@ -35,13 +35,6 @@ void preferValue(Input& input, const std::string& value) {
         input.values.insert(input.values.begin(), value);
 }
 
-// Servers that are shown as A, B and C are followed by D, even if their names are a, b and c.
-std::string suggestNewName(const Setup& setup, std::vector<std::string> names) {
-    for (std::string& name : names)
-        if (name.size() == 1 && setup.label(name).size() == 1) name = setup.label(name);
-    return figures::nextName(names);
-}
-
 // A label stands for its server. Where a topic names the servers that can join, any other name
 // becomes the next one's label.
 void resolveNewName(const Setup& setup, const Input& input, std::string& name,
@@ -118,7 +111,8 @@ public:
           inputs_(Inputs::of(timeline.world(), topic_, action_, first_)) {
         for (Input& input : inputs_) {
             if (input.kind == Input::Kind::newName && input.values.empty())
-                input.values.push_back(suggestNewName(timeline.setup(), input.otherNames));
+                input.values.push_back(
+                    figures::nextName(timeline.setup().scenario, input.otherNames));
             std::set<std::string> seen;
             std::erase_if(input.values, [&](const std::string& value) {
                 return seen.size() == maxFormChoices || !seen.insert(value).second;

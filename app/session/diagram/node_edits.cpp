@@ -47,13 +47,10 @@ figures::Edit joinEdit(const VerbSpec& verb, const Timeline& timeline,
                 candidates.push_back(spare);
     } else {
         std::vector<std::string> taken;
-        // Servers that are shown as A, B and C are followed by the one that is shown as D.
-        for (const ScenarioServer& server : header.servers) {
-            const std::string label = world.setup().label(server.name);
-            taken.push_back(server.name.size() == 1 && label.size() == 1 ? label : server.name);
-        }
+        for (const ScenarioServer& server : header.servers)
+            taken.push_back(server.name);
         for (int i = 0; i < maxAttempts; ++i) {
-            candidates.push_back(taken.emplace_back(figures::nextName(taken)));
+            candidates.push_back(taken.emplace_back(figures::nextName(header, taken)));
             for (const auto& [name, label] : header.labels)
                 if (label == taken.back()) candidates.back() = name;
         }

@@ -115,9 +115,7 @@ AnswerText describeAnswer(const lesson::PagePlayer::Question& question, const Se
         if (!answer.typed.empty())
             rows.push_back({setup.label(answer.typed), isRight ? Status::right : Status::wrong,
                             "Your answer"});
-        std::vector<std::string> right = lesson::rightWords(ask, *question.key);
-        for (std::string& name : right)
-            name = setup.label(name);
+        const std::vector<std::string> right = lesson::rightWords(ask, *question.key);
         if (!isRight) rows.push_back({text::join(right, " or "), Status::missed, "Correct answer"});
     } else {
         // There can be several mistakes, so each is explained below its own choice.
