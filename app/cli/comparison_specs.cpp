@@ -27,8 +27,8 @@ constexpr OptionSpec chartScale{
     .name = "--scale", .value = "FACTOR", .summary = "scale factor, from 0.1 to 16"};
 constexpr OptionSpec chartTheme{.name = "--theme",
                                 .value = "NAME",
-                                .summary = "light, dark, projector or print",
-                                .choice = {Source::words, "light dark projector print"}};
+                                .summary = "light, dark, projector, print or mono",
+                                .choice = {Source::words, "light dark projector print mono"}};
 constexpr OptionSpec chartTransparent{.name = "--transparent",
                                       .summary = "use a transparent background"};
 constexpr OptionSpec chartOutlines{.name = "--outlines", .summary = "convert text to outlines"};

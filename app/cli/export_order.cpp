@@ -115,7 +115,7 @@ bool readTheme(const Arguments& arguments, publish::Order& order) {
     if (!kind)
         return complainOf(
             arguments.command(),
-            text::message("unknown theme {name}; expected light, dark, projector or print",
+            text::message("unknown theme {name}; expected light, dark, projector, print or mono",
                           {{"name", script::shown(*text)}}));
     order.file.theme = *kind;
     return true;

@@ -54,6 +54,10 @@ Path hatch(const Shape& shape, Pattern pattern, double gap) {
         case Pattern::falling: addLines(path, outlines, {slant, slant}, gap); break;
         case Pattern::level: addLines(path, outlines, {1, 0}, gap); break;
         case Pattern::upright: addLines(path, outlines, {0, 1}, gap); break;
+        case Pattern::grid:
+            addLines(path, outlines, {1, 0}, gap * 1.4);
+            addLines(path, outlines, {0, 1}, gap * 1.4);
+            break;
         case Pattern::crossed:
             addLines(path, outlines, {slant, slant}, gap * 1.4);
             addLines(path, outlines, {slant, -slant}, gap * 1.4);

@@ -104,6 +104,9 @@ void PptxWriter::add(const Frame& frame, const std::vector<std::size_t>& stages)
     if (frame.figure.brandColor) options_.palette.brand = frame.figure.brandColor;
     startsAtZero_ = startsAtZero_ || showsNumber(frame.figure, count_ - 1);
     Figure figure = placedOnSlide(frame);
+    for (Mark& mark : figure.marks)
+        for (drawing::Part& part : mark.parts)
+            if (auto substitute = options_.palette.substitute(part)) part = std::move(*substitute);
     ShapeWriter shapes(options_.palette);
     // After the marks of a build comes only the title, which stays out of the animation.
     std::vector<Mark> unstaged(figure.marks.begin() + std::ssize(stages), figure.marks.end());

@@ -123,14 +123,15 @@ std::string geometryOf(const Shape& shape, Point place) {
                       shape);
 }
 
-const char* patternName(Pattern pattern) {
+const char* patternName(Pattern pattern, bool isDense) {
     switch (pattern) {
         case Pattern::plain: break;
-        case Pattern::rising: return "ltUpDiag";
-        case Pattern::falling: return "ltDnDiag";
-        case Pattern::level: return "ltHorz";
-        case Pattern::upright: return "ltVert";
-        case Pattern::crossed: return "openDmnd";
+        case Pattern::rising: return isDense ? "dkUpDiag" : "ltUpDiag";
+        case Pattern::falling: return isDense ? "dkDnDiag" : "ltDnDiag";
+        case Pattern::level: return isDense ? "narHorz" : "ltHorz";
+        case Pattern::upright: return isDense ? "narVert" : "ltVert";
+        case Pattern::crossed: return isDense ? "trellis" : "openDmnd";
+        case Pattern::grid: return isDense ? "smGrid" : "lgGrid";
     }
     return "pct5";
 }

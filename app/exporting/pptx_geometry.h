@@ -20,7 +20,7 @@ std::string geometryOf(const drawing::Shape& shape, drawing::Point place);
 std::string lineGeometry(drawing::Point from, drawing::Point to, bool isConnector = false);
 
 // The nearest of PowerPoint's patterns.
-const char* patternName(drawing::Pattern pattern);
+const char* patternName(drawing::Pattern pattern, bool isDense);
 
 // The font of code, and what it looks like, so that another one can stand in where it is missing.
 inline constexpr const char* codeFont =

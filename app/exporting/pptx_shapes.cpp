@@ -340,13 +340,13 @@ bool ShapeWriter::isOnFixedColor(Point point) const {
 
 std::string ShapeWriter::fillOf(const Style& style) const {
     if (!style.fill) return "<a:noFill/>";
-    const Pattern pattern = theme_.pattern(style.fill.ink);
+    const theme::Hatching hatching = theme_.hatching(style.fill.ink);
     const std::string ground = colorXml(theme_, style.fill, style.opacity);
-    if (pattern == Pattern::plain) return "<a:solidFill>" + ground + "</a:solidFill>";
+    if (hatching.pattern == Pattern::plain) return "<a:solidFill>" + ground + "</a:solidFill>";
     // As faint as the painted pattern, so that words upon it can be read.
-    const Paint lines(style.fill.ink, Ink::series(style.fill.ink.number), patternOpacity);
-    return "<a:pattFill" + attribute("prst", patternName(pattern)) + "><a:fgClr>" +
-           colorXml(theme_, lines, style.opacity) + "</a:fgClr><a:bgClr>" + ground +
+    const Paint lines(style.fill.ink, hatching.ink, hatching.opacity);
+    return "<a:pattFill" + attribute("prst", patternName(hatching.pattern, hatching.isDense)) +
+           "><a:fgClr>" + colorXml(theme_, lines, style.opacity) + "</a:fgClr><a:bgClr>" + ground +
            "</a:bgClr></a:pattFill>";
 }
 

@@ -229,6 +229,7 @@ std::string SvgParts::styleOf(const Part& part) const {
 
 std::string SvgParts::elementOf(const Part& part, const std::string& more) {
     if (part.style.opacity <= invisibleOpacity) return {};
+    if (const auto substitute = palette_.substitute(part)) return elementOf(*substitute, more);
     // An SVG drawing usually has dark lines and no background.
     if (part.bitmap && part.bitmap->format == "svg" && palette_.isDark())
         return "<g" + more + '>' + shapeOf(part.shape, attribute("fill", "#ffffff")) +
@@ -238,19 +239,15 @@ std::string SvgParts::elementOf(const Part& part, const std::string& more) {
     const Text* text = std::get_if<Text>(&part.shape);
     std::string element = text ? textOf(*text, attributes) : shapeOf(part.shape, attributes);
 
-    const Pattern pattern = palette_.pattern(part.style.fill.ink);
-    if (pattern == Pattern::plain) return element;
-    Part lines;
-    lines.shape = hatch(part.shape, pattern, patternGap);
-    lines.style = stroked(Ink::series(part.style.fill.ink.number), patternWidth);
-    lines.style.opacity = patternOpacity * part.style.opacity;
-    return element + shapeOf(lines.shape, styleOf(lines));
+    const auto lines = palette_.hatchingOver(part);
+    return lines ? element + shapeOf(lines->shape, styleOf(*lines)) : element;
 }
 
 bool SvgParts::isOneElement(const Part& part) const {
     const Arc* arc = std::get_if<Arc>(&part.shape);
     return part.style.opacity > invisibleOpacity && (!arc || arc->sweep != 0) &&
-           palette_.pattern(part.style.fill.ink) == Pattern::plain;
+           !palette_.substitute(part) &&
+           palette_.hatching(part.style.fill.ink).pattern == Pattern::plain;
 }
 
 std::string SvgParts::shapeOf(const Shape& shape, const std::string& attributes) const {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Inks to colors, which need no Qt; then fonts, the figure painter and the widget style.
-add_library(lockstep_palette STATIC font_files.cpp palette.cpp)
+add_library(lockstep_palette STATIC font_files.cpp hatching.cpp palette.cpp)
 target_link_libraries(lockstep_palette PUBLIC lockstep_drawing)
 if(LOCKSTEP_CORE_ONLY)
   return()

@@ -169,6 +169,7 @@ void FigurePainter::paint(const Mark& mark) {
 void FigurePainter::paint(const Part& part) {
     const Style& style = part.style;
     if (style.opacity <= 0.004) return;
+    if (const auto substitute = theme_.substitute(part)) return paint(*substitute);
     const double before = painter_.opacity();
     if (style.opacity < 1) painter_.setOpacity(before * style.opacity);
     if (const Text* text = std::get_if<Text>(&part.shape)) {
@@ -185,7 +186,7 @@ void FigurePainter::paint(const Part& part) {
             brush.paintShape(part);
         };
         if (!shapes_ || !shapes_->paint(painter_, part, theme_, render)) paintShape(part);
-        paintPattern(part);
+        if (const auto lines = theme_.hatchingOver(part)) paint(*lines);
     }
     if (style.opacity < 1) painter_.setOpacity(before);
 }
@@ -250,18 +251,6 @@ void FigurePainter::paintText(const Text& text, const Style& style) {
         }
     }
     painter_.restore();
-}
-
-void FigurePainter::paintPattern(const Part& part) {
-    const Pattern pattern = theme_.pattern(part.style.fill.ink);
-    if (pattern == Pattern::plain) return;
-    Style thin = stroked(Ink::series(part.style.fill.ink.number), patternWidth);
-    thin.opacity = patternOpacity;
-    Part lines = part;
-    lines.shape = hatch(part.shape, pattern, patternGap);
-    lines.style = thin;
-    lines.style.opacity *= part.style.opacity;
-    paint(lines);
 }
 
 }  // namespace lockstep::theme

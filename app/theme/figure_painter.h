@@ -35,7 +35,6 @@ private:
     void paint(const drawing::Part& part);
     void paintShape(const drawing::Part& part);
     void paintText(const drawing::Text& text, const drawing::Style& style);
-    void paintPattern(const drawing::Part& part);
 
     QPainter& painter_;
     const Theme& theme_;

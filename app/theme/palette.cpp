@@ -14,7 +14,6 @@ namespace {
 using drawing::Ink;
 using drawing::Meaning;
 using drawing::Paint;
-using drawing::Pattern;
 using drawing::Tone;
 
 struct Pair {
@@ -149,7 +148,8 @@ const Colors& colorsFor(Kind kind) {
         case Kind::light: return light;
         case Kind::dark: return dark;
         case Kind::projector: return projector;
-        case Kind::print: return print;
+        case Kind::print:
+        case Kind::mono: return print;
     }
     return light;
 }
@@ -176,6 +176,17 @@ Color blended(Color from, Color to, double share) {
             mix(from.alpha, to.alpha)};
 }
 
+// Only rules and the glow, which mean nothing by themselves, are gray.
+Color monoColor(Ink ink) {
+    constexpr std::uint32_t black = 0x000000;
+    constexpr std::uint32_t white = 0xFFFFFF;
+    if (ink.tone == Tone::on) return opaque(staysSolid(ink) ? white : black);
+    if (ink.meaning == Meaning::line) return opaque(ink.tone == Tone::soft ? 0xE0E0E0 : 0xB8B8B8);
+    if (ink.meaning == Meaning::lit) return opaque(0xE8E8E8);
+    const bool isPaper = ink.meaning == Meaning::ground || ink.meaning == Meaning::panel;
+    return opaque(isPaper || ink.tone == Tone::soft ? white : black);
+}
+
 Color brandColor(Color wanted, Tone tone, Color ground) {
     constexpr double minContrast = 4.5;  // what WCAG asks of body text
     constexpr double softShare = 0.12;
@@ -193,6 +204,7 @@ std::string Color::hex() const { return fmt::format("#{:02x}{:02x}{:02x}", red, 
 
 Color Palette::rgba(Ink ink) const {
     if (ink.meaning == Meaning::none) return {};
+    if (kind == Kind::mono) return monoColor(ink);
     const Colors& colors = colorsFor(kind);
     if (ink.tone == Tone::on)
         return opaque(ink.meaning == Meaning::lit ? colors.meanings[3].full : colors.on);
@@ -216,13 +228,10 @@ Color Palette::rgba(const Paint& paint) const {
     return blended(from, to, paint.mix);
 }
 
-Pattern Palette::pattern(Ink ink) const {
-    if (kind != Kind::print || ink.meaning != Meaning::series || ink.tone != Tone::soft)
-        return Pattern::plain;
-    constexpr std::array patterns{Pattern::plain, Pattern::rising,  Pattern::falling,
-                                  Pattern::level, Pattern::upright, Pattern::crossed};
-    // The second six are shifted, so that two series with the same pattern differ in lightness.
-    return patterns[(ink.number + ink.number / patterns.size()) % patterns.size()];
+std::optional<Kind> kindNamed(std::string_view name) {
+    for (std::size_t i = 0; i < kindNames.size(); ++i)
+        if (kindNames[i] == name) return static_cast<Kind>(i);
+    return std::nullopt;
 }
 
 double contrast(Color a, Color b) {

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The colors and patterns of the four themes, without Qt.
+// The colors and patterns of the themes, without Qt.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "drawing/hatch.h"
 
 namespace lockstep::theme {
 
-enum class Kind { light, dark, projector, print };
+enum class Kind { light, dark, projector, print, mono };
+// As in options and files, in the order of Kind.
+inline constexpr std::array<std::string_view, 5> kindNames{"light", "dark", "projector", "print",
+                                                           "mono"};
+std::optional<Kind> kindNamed(std::string_view name);
 
 // An sRGB color. Each channel is 0 to 255.
 struct Color {
@@ -21,6 +27,14 @@ struct Color {
 
     std::string hex() const;  // "#rrggbb", without the alpha
     friend bool operator==(const Color&, const Color&) = default;
+};
+
+// The lines over a filled area, which keep it distinct without color.
+struct Hatching {
+    drawing::Pattern pattern = drawing::Pattern::plain;
+    bool isDense = false;
+    drawing::Ink ink = {};
+    double opacity = 0;  // faint enough for text on it
 };
 
 struct Palette {
@@ -35,10 +49,17 @@ struct Palette {
 
     Color rgba(drawing::Ink ink) const;
     Color rgba(const drawing::Paint& paint) const;
-    // The pattern over an area filled with this ink, which keeps series distinct in grayscale
-    // print.
-    drawing::Pattern pattern(drawing::Ink ink) const;
+
+    // These are in hatching.cpp.
+    Hatching hatching(drawing::Ink fill) const;
+    // The lines to draw over the part, if any.
+    std::optional<drawing::Part> hatchingOver(const drawing::Part& part) const;
+    // What to draw instead of a part that would lose its meaning in black and white.
+    std::optional<drawing::Part> substitute(const drawing::Part& part) const;
 };
+
+// Whether an area of this ink is black in the mono theme. The others are hatched or outlined.
+bool staysSolid(drawing::Ink ink);
 
 // The WCAG 2 contrast ratio, from 1 to 21.
 double contrast(Color a, Color b);

@@ -34,13 +34,7 @@ Kind kindFor(Choice choice) {
 }
 
 QString nameOf(Kind kind) {
-    switch (kind) {
-        case Kind::light: return u"light"_s;
-        case Kind::dark: return u"dark"_s;
-        case Kind::projector: return u"projector"_s;
-        case Kind::print: return u"print"_s;
-    }
-    return {};
+    return QString::fromStdString(std::string(kindNames[static_cast<std::size_t>(kind)]));
 }
 
 QString nameOf(Choice choice) {
@@ -52,13 +46,6 @@ QString nameOf(Choice choice) {
         case Choice::print: return nameOf(Kind::print);
     }
     return {};
-}
-
-std::optional<Kind> kindNamed(std::string_view name) {
-    for (const Kind kind : {Kind::light, Kind::dark, Kind::projector, Kind::print})
-        if (nameOf(kind) == QLatin1String(name.data(), static_cast<qsizetype>(name.size())))
-            return kind;
-    return std::nullopt;
 }
 
 std::optional<Choice> choiceNamed(QStringView name) {

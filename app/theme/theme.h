@@ -5,7 +5,6 @@
 #include <QColor>
 #include <QString>
 #include <optional>
-#include <string_view>
 
 #include "theme/fonts.h"
 #include "theme/palette.h"
@@ -30,10 +29,9 @@ Theme makeTheme(Kind kind);
 // What the choice means on this desktop, now.
 Kind kindFor(Choice choice);
 
-// "light", "dark", "projector", "print"; for a choice also "system".
+// One of kindNames, or "system".
 QString nameOf(Kind kind);
 QString nameOf(Choice choice);
-std::optional<Kind> kindNamed(std::string_view name);
 std::optional<Choice> choiceNamed(QStringView name);
 
 }  // namespace lockstep::theme

@@ -52,7 +52,7 @@ TEST(CliCompletion, ProposesOnlyWhatIsTaken) {
             lockstep({"export", "-", "-o", folder.path("a.svg"), "--theme", theme}, "topic raft\n");
         EXPECT_EQ(drawn.status, 0) << drawn.errors;
     }
-    EXPECT_EQ(seen, 4);
+    EXPECT_EQ(seen, 5);
 }
 
 // A new topic is proposed without an edit anywhere.

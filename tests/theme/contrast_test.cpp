@@ -79,9 +79,10 @@ TEST(Theme, PrintHasPatternsBesideHues) {
     const Theme print = makeTheme(Kind::print);
     std::set<drawing::Pattern> patterns;
     for (unsigned i = 0; i < 6; ++i)
-        patterns.insert(print.pattern(Ink::series(i).soft()));
+        patterns.insert(print.hatching(Ink::series(i).soft()).pattern);
     EXPECT_EQ(patterns.size(), 6U);
-    EXPECT_EQ(makeTheme(Kind::light).pattern(Ink::series(1).soft()), drawing::Pattern::plain);
+    EXPECT_EQ(makeTheme(Kind::light).hatching(Ink::series(1).soft()).pattern,
+              drawing::Pattern::plain);
     EXPECT_EQ(print.color(Ink::ground), QColor(Qt::white));
 }
 
