@@ -70,7 +70,7 @@ public:
     }
 
     QByteArray finish() override {
-        parts_.noteLetters(Face::words, Weight::regular, "0123456789 /‹›");
+        parts_.noteLetters(Face::words, Weight::regular, "0123456789 /‹›BackNext");
         const std::string title = escaped(options_.title);
         const std::string box =
             attribute("viewBox", "0 0 " + svgNumber(size_.width) + ' ' + svgNumber(size_.height));
@@ -87,9 +87,9 @@ public:
             "<svg id=\"picture\" role=\"img\"" +
             box +
             "></svg>\n<div id=\"notes\" hidden></div>\n<nav><span id=\"links\"></span><button "
-            "id=\"previous\" type=\"button\" "
-            "aria-label=\"Back\">‹</button><span id=\"place\"></span><button id=\"next\" "
-            "type=\"button\" aria-label=\"Next\">›</button></nav>\n<div id=\"pages\"></div>\n"
+            "id=\"previous\" type=\"button\" aria-label=\"Back\">‹ Back</button><span "
+            "id=\"place\"></span><button id=\"next\" type=\"button\" aria-label=\"Next\">Next ›"
+            "</button></nav>\n<div id=\"pages\"></div>\n"
             "<noscript>This page needs JavaScript to step through the run.</noscript>\n"
             "<template id=\"marks\"><svg>\n" +
             marks_ + "</svg></template>\n<script type=\"application/json\" id=\"run\">" + run() +

@@ -15,7 +15,7 @@ constexpr int lineCellCost = 500;
 constexpr int routeCellCost = 100;
 constexpr double routeWidth = 36;
 constexpr double chartHeight = 50;
-constexpr int backgroundCellCost = 1;
+constexpr int backgroundCellCost = 10;
 
 }  // namespace
 

@@ -80,6 +80,7 @@ bool isNameCharacter(char c) { return std::isalnum(static_cast<unsigned char>(c)
 std::vector<CardWord> wordsOfCard(const Figure& figure, const CueCard& card,
                                   const Mark** firstNamed = nullptr) {
     std::vector<CardWord> words;
+    if (card.startsOver) words.push_back({{"Starting over:", Weight::semibold, Ink::accent}});
     bool isBold = false;
     bool followsNoun = false;
     for (const std::string& written : script::splitAt(card.sentence, " ")) {
@@ -114,10 +115,9 @@ class CardLayout {
 public:
     CardLayout(const CueCard& card, const std::vector<CardWord>& words, double size, double width)
         : right_(width - cuePadding) {
-        addParagraph("heading", card.heading, Weight::semibold, Ink::accent);
         addSentence(words, size);
         if (!card.reason.empty() || !card.rule.empty()) newLine(6);
-        addParagraph("reason", card.reason, Weight::regular, Ink::text);
+        addReason(card.reason);
         if (!card.rule.empty()) addRule(card.rule);
         for (const CueCard::Link& link : card.links)
             addLink(link, card.links.size() == 1 && !link.isButton);
@@ -164,15 +164,15 @@ private:
         }
     }
 
-    void addParagraph(const std::string& key, const std::string& words, Weight weight, Ink ink) {
+    void addReason(const std::string& words) {
         constexpr std::size_t maxLines = 12;
         if (words.empty()) return;
         for (const std::string& line :
-             wrapped(words, right_ - cuePadding, cardDetailSize, weight, maxLines)) {
+             wrapped(words, right_ - cuePadding, cardDetailSize, Weight::regular, maxLines)) {
             const Point start =
-                reserve(textWidth(line, cardDetailSize, weight), cardDetailSize * cueLeading, 0);
-            text.label(key + std::to_string(text.parts.size()), line, start, cardDetailSize, weight,
-                       ink, Anchor::start);
+                reserve(textWidth(line, cardDetailSize), cardDetailSize * cueLeading, 0);
+            text.label("reason" + std::to_string(text.parts.size()), line, start, cardDetailSize,
+                       Weight::regular, Ink::text, Anchor::start);
             newLine(0);
         }
     }

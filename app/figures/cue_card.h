@@ -25,7 +25,7 @@ struct CueCard {
     drawing::Ink ink = drawing::Ink::text;
     // Each node's label and name. In the sentence, a label gets its node's color.
     std::vector<std::pair<std::string, std::string>> nodes = {};
-    std::string heading = {};
+    bool startsOver = false;
     std::string reason = {};
     std::string rule = {};  // one line of pseudocode
     std::vector<Link> links = {};

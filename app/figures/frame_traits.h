@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 namespace lockstep::figures {
 
@@ -12,11 +13,15 @@ struct FrameTraits {
     bool drawsOwnEvents = false;
     std::string_view localEvent = {};  // the id of such an event that has no message
     bool drawsGivens = false;          // so a worksheet need not state them
-    bool numbersMessages = false;      // as a message queue does, apart from the network's
+    std::vector<std::string_view> drawnSettings = {};  // nor these
+    bool numbersMessages = false;  // as a message queue does, apart from the network's
     bool hasBallots = false;
     bool hasServerWeights = false;
 };
 
 FrameTraits frameTraitsOf(std::string_view topic);
+
+// What a worksheet asks about the blanks of this panel.
+std::string_view worksheetQuestion(std::string_view topic, std::string_view panel);
 
 }  // namespace lockstep::figures

@@ -27,8 +27,9 @@ struct Needs {
 };
 
 enum class ShownIn : std::uint8_t {
-    page,     // of a lesson, a lecture or an export, whose steps are known
-    sandbox,  // also on a projector
+    page,  // of a lesson, a lecture or an export, whose steps are known
+    sandbox,
+    projector,  // the stage on a slide, whether presented or exported
     comparison,
     frame,  // of the figure builder
     worksheet,
@@ -39,6 +40,7 @@ constexpr Needs needsOf(ShownIn setting) {
         case ShownIn::page: break;
         case ShownIn::sandbox:
             return {.spareRoom = true, .addButton = true, .requestNumbers = false};
+        case ShownIn::projector: return {.spareRoom = true, .requestNumbers = false};
         case ShownIn::comparison: return {.miniature = true};
         case ShownIn::frame: return {.still = true};
         case ShownIn::worksheet: return {.still = true, .blanks = true};

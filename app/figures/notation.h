@@ -5,12 +5,15 @@
 #include <string>
 
 #include "drawing/figure.h"
+#include "figures/form.h"
 #include "kernel/moment.h"
 
 namespace lockstep::figures {
 
 // For a sentence that is shown with the figure.
 std::string inNotationOf(const drawing::Figure& figure, std::string text, const Moment& moment);
+// The same for a menu. What the user types stays in the notation of scripts.
+Form inNotationOf(const drawing::Figure& figure, Form form, const Moment& moment);
 // The same for the figure's own text, including that of its other panels.
 void unifyNotation(drawing::Figure& figure, const Moment& moment);
 

@@ -26,6 +26,8 @@ struct Placement {
     // The figure is scaled up only once every panel has this much. Top and bottom panels get no
     // more than this height, and right panels no more than this width.
     drawing::Size preferred = minimum;
+    // Only for a panel that is alone, and would otherwise shrink, as in two lanes on a slide.
+    bool isLastResort = false;
 };
 
 enum class PanelKind : std::uint8_t {

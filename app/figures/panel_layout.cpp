@@ -61,6 +61,7 @@ std::vector<Arrangement> arrangementsOf(const std::vector<const Panel*>& panels)
         std::vector<Arrangement> longer;
         for (const Arrangement& start : all) {
             for (Placement placement : panel->placements) {
+                if (placement.isLastResort && panels.size() > 1) continue;
                 placement.preferred = {
                     std::max(placement.minimum.width, placement.preferred.width),
                     std::max(placement.minimum.height, placement.preferred.height)};
@@ -136,10 +137,49 @@ void cutAnnex(PanelLayout& layout, const Arrangement& all, const std::vector<Siz
     }
 }
 
+constexpr double widestTallPanel = 1.35;
+
+double aspectOf(const Panel& panel) {
+    const Placement& placement = panel.placements.front();
+    return std::max(placement.minimum.width, placement.preferred.width) /
+           std::max(placement.minimum.height, placement.preferred.height);
+}
+
+// Leaves `top` free above the first panel, and `band` below it.
+PanelLayout layOutAroundBand(const std::vector<const Panel*>& panels, Size space, double footer,
+                             Squeeze squeeze, double top) {
+    const double band = cueStripHeight(space);
+    PanelLayout layout =
+        layOutPanels(panels, {space.width, space.height - band - top}, footer, squeeze);
+    const double edge = layout.areas.front().bottom();
+    const auto moveDown = [&](Rect& area) {
+        area.y += (top + (area.y >= edge ? band : 0)) / layout.scale;
+    };
+    std::ranges::for_each(layout.areas, moveDown);
+    moveDown(layout.annex);
+    return layout;
+}
+
+// A slide has room for only one band or one gutter. The gutter is on the left, where a grid has the
+// nodes that head its rows.
+PanelLayout layOutOnLowStage(const std::vector<const Panel*>& panels, Size space, double footer,
+                             Squeeze squeeze) {
+    constexpr double gutter = 180;
+    PanelLayout banded = layOutAroundBand(panels, space, footer, squeeze, 0);
+    PanelLayout beside =
+        layOutPanels(panels, {space.width - gutter, space.height}, footer, squeeze);
+    const bool isTall = aspectOf(*panels.front()) <= widestTallPanel && beside.scale >= 1;
+    if (!isTall && std::min(beside.scale, 1.0) <= banded.scale) return banded;
+    for (Rect& area : beside.areas)
+        area.x += gutter / beside.scale;
+    beside.annex.x += gutter / beside.scale;
+    return beside;
+}
+
 }  // namespace
 
 PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, double footer,
-                         Narrowing narrowing) {
+                         Squeeze squeeze) {
     if (panels.empty()) return {};
     // Fitting at all matters more than how close the panels get to their preferred sizes.
     const auto fitOf = [&](const Arrangement& one) {
@@ -150,12 +190,12 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
     const Arrangement& best = *std::max_element(
         all.begin(), all.end(), [&](const auto& a, const auto& b) { return fitOf(a) < fitOf(b); });
     const auto [fit, preferredFit] = fitOf(best);
-    // A single column can be a little narrower than it asks for, so that its text keeps its size.
-    constexpr double narrowestShare = 0.86;
+    constexpr double leastShare = 0.86;
     Size least = totalSize(best, tightSpacing, footer);
     const auto isBeside = [](const Placement& one) { return one.dock == Dock::right; };
-    if (narrowing == Narrowing::allowed && std::none_of(best.begin(), best.end(), isBeside))
-        least.width *= narrowestShare;
+    if (squeeze == Squeeze::both) least = {least.width * leastShare, least.height * leastShare};
+    if (squeeze == Squeeze::width && std::none_of(best.begin(), best.end(), isBeside))
+        least.width *= leastShare;
     const double scale = fit < 1 ? std::min(1.0, scaleToFit(least, space))
                                  : std::clamp(preferredFit, 1.0, maxPanelScale);
     PanelLayout layout{scale, areasOf(best, {space.width / scale, space.height / scale}, footer)};
@@ -165,42 +205,35 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
 }
 
 PanelLayout layOutAroundCue(const std::vector<const Panel*>& panels, Size space, double footer,
-                            Narrowing narrowing) {
+                            Squeeze squeeze) {
     constexpr double gutter = 215;
-    constexpr double widestTallPanel = 1.35;
+    if (panels.empty()) return {};
+    if (isLowStage(space)) {
+        PanelLayout roomy = layOutOnLowStage(panels, space, footer, Squeeze::none);
+        if (roomy.scale >= 1) return roomy;
+        PanelLayout squeezed = layOutOnLowStage(panels, space, footer, Squeeze::both);
+        squeezed.gain = squeezed.scale / roomy.scale;
+        return squeezed;
+    }
     const double band = cueStripHeight(space);
-    const auto layOut = [&](double reserved) {
-        return layOutPanels(panels, {space.width, space.height - reserved}, footer, narrowing);
-    };
-    PanelLayout layout = layOut(band);
-    if (panels.empty() || hasCueBelow(space)) return layout;
-    PanelLayout tall = layOut(0);
+    PanelLayout low = layOutPanels(panels, {space.width, space.height - band}, footer, squeeze);
+    if (hasCueBelow(space)) return low;
+    PanelLayout tall = layOutPanels(panels, space, footer, squeeze);
     Rect& first = tall.areas.front();
-    const Placement& placement = panels.front()->placements.front();
-    const double aspect = std::max(placement.minimum.width, placement.preferred.width) /
-                          std::max(placement.minimum.height, placement.preferred.height);
+    const double aspect = aspectOf(*panels.front());
     if (const double width = first.width - 2 * gutter / tall.scale;
         aspect <= widestTallPanel && width >= aspect * first.height) {
         first = around(first.center(), {width, first.height});
         return tall;
     }
-    // On a small stage, a band would flatten it, so it moves aside for one gutter. That is on the
-    // left, where a grid has the nodes that head its rows.
+    // On a small stage, a band would flatten it, so it moves aside for one gutter.
     if (const double width = first.width - gutter / tall.scale;
-        aspect <= widestTallPanel && panels.size() == 1 && layout.spareHeight < band &&
+        aspect <= widestTallPanel && panels.size() == 1 && low.spareHeight < band &&
         width >= first.height) {
         first = {first.right() - width, first.y, width, first.height};
         return tall;
     }
-    const double top = std::clamp(layout.spareHeight, 0.0, band);
-    layout = layOut(band + top);
-    const double edge = layout.areas.front().bottom();
-    const auto moveDown = [&](Rect& area) {
-        area.y += (top + (area.y >= edge ? band : 0)) / layout.scale;
-    };
-    std::ranges::for_each(layout.areas, moveDown);
-    moveDown(layout.annex);
-    return layout;
+    return layOutAroundBand(panels, space, footer, squeeze, std::clamp(low.spareHeight, 0.0, band));
 }
 
 }  // namespace lockstep::figures

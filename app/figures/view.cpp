@@ -27,10 +27,10 @@ using Panels = std::vector<const Panel*>;
 PanelLayout layOutFor(const Panels& panels, const View& view, double footer) {
     constexpr double widestPhone = 430;
     const bool isOnPhone = view.minScale > slideMinScale && view.size.width <= widestPhone;
-    const Narrowing narrowing = isOnPhone ? Narrowing::allowed : Narrowing::never;
+    const Squeeze squeeze = isOnPhone ? Squeeze::width : Squeeze::none;
     const drawing::Size space{view.size.width, view.size.height - view.header};
-    PanelLayout layout = view.hasCueSpace ? layOutAroundCue(panels, space, footer, narrowing)
-                                          : layOutPanels(panels, space, footer, narrowing);
+    PanelLayout layout = view.hasCueSpace ? layOutAroundCue(panels, space, footer, squeeze)
+                                          : layOutPanels(panels, space, footer, squeeze);
     for (drawing::Rect& area : layout.areas)
         area.y += view.header / layout.scale;
     layout.annex.y += view.header / layout.scale;
@@ -38,17 +38,19 @@ PanelLayout layOutFor(const Panels& panels, const View& view, double footer) {
 }
 
 // Adds each optional panel, in turn, that keeps the figure at `minScale` or at its present scale.
-Panels withOptional(Panels chosen, const Panels& optional, const View& view, double footer) {
+Panels withOptional(Panels chosen, const Panels& optional, const View& view, double footer,
+                    double minScale) {
     const auto scaleOf = [&](const Panels& panels) {
-        return view.minScale > 0 ? layOutFor(panels, view, footer).scale : 0;
+        const PanelLayout layout = minScale > 0 ? layOutFor(panels, view, footer) : PanelLayout();
+        return layout.scale / layout.gain;
     };
-    const double minScale = std::min(view.minScale, scaleOf(chosen));
+    const double least = std::min(minScale, scaleOf(chosen));
     for (const Panel* panel : optional) {
         if (std::binary_search(chosen.begin(), chosen.end(), panel)) continue;
         if (panel->kind == PanelKind::table && !view.tables) continue;
         Panels more = chosen;
         more.insert(std::upper_bound(more.begin(), more.end(), panel), panel);
-        if (scaleOf(more) >= minScale) chosen = std::move(more);
+        if (scaleOf(more) >= least) chosen = std::move(more);
     }
     return chosen;
 }
@@ -59,7 +61,13 @@ Panels choosePanels(const Diagram& diagram, const View& view, double footer) {
         for (const Panel& panel : diagram.panels)
             if (panel.name == name) named.push_back(&panel);
     }
-    if (!named.empty()) return withOptional({named.front()}, named, view, footer);
+    if (!named.empty()) {
+        // Sentences point at a scenario's second panel too, so a slide is squeezed to keep it.
+        const bool keepsSecond = view.isSlide && view.hasCueSpace && named.size() > 1;
+        Panels chosen{named.front()};
+        if (keepsSecond) chosen = withOptional(chosen, {named[1]}, view, footer, 0.81);
+        return withOptional(chosen, named, view, footer, view.minScale);
+    }
 
     Panels essential;
     Panels optional;
@@ -67,7 +75,7 @@ Panels choosePanels(const Diagram& diagram, const View& view, double footer) {
         if (panel.kind == PanelKind::extra) continue;
         (panel.kind == PanelKind::essential ? essential : optional).push_back(&panel);
     }
-    return withOptional(std::move(essential), optional, view, footer);
+    return withOptional(std::move(essential), optional, view, footer, view.minScale);
 }
 
 // The node of the first table cell to fill in, or else of the first highlight that has one: n8 for

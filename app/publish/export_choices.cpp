@@ -27,7 +27,12 @@ int sizeCode(std::optional<slides::Use> use) {
 }
 
 bool hasStepRange(const ExportSource& source, const ExportChoices& choices) {
-    return choices.extent != Extent::moment && source.lastStep();
+    return choices.extent != Extent::moment && choices.extent != Extent::stops && source.lastStep();
+}
+
+// A video is Play, which leaves out no sentence.
+bool hasSlideList(const ExportSource& source, const ExportChoices& choices) {
+    return choices.extent == Extent::stops && source.lastStep() && !isVideo(choices.format);
 }
 
 bool allowsNotesPages(const ExportChoices& choices) {
@@ -90,6 +95,7 @@ void addSizeAndTheme(FormPanel& panel, const ExportSource& source, ExportChoices
     panel.addList("theme", "Theme", choices.theme,
                   {{Theme::projector, "Projector"},
                    {Theme::print, "Print"},
+                   {Theme::mono, "Black and white"},
                    {Theme::light, "Light"},
                    {Theme::dark, "Dark"}},
                   [&choices](Theme kind) { choices.theme = kind; });
@@ -178,6 +184,22 @@ ExportChoices restoredChoices(const ExportSource& source, const std::vector<std:
     return choices;
 }
 
+std::vector<SlideChoice> slideChoices(ExportSource& source, const ExportChoices& choices) {
+    std::vector<SlideChoice> listed;
+    if (!hasSlideList(source, choices)) return listed;
+    const std::set<std::size_t>& key = source.keyStops();
+    for (const slides::Slide& slide : source.slidesFor(Extent::stops)) {
+        const bool isDefault = key.empty() || key.contains(listed.size());
+        listed.push_back({slide.title, isDefault != choices.toggledStops.contains(listed.size())});
+    }
+    return listed;
+}
+
+void toggleSlide(ExportChoices& choices, std::size_t index) {
+    if (choices.toggledStops.erase(index) == 0) choices.toggledStops.insert(index);
+    choices.previewedStop = index;
+}
+
 Plan planFor(const ExportSource& source, const ExportChoices& choices) {
     using exporting::Format;
     constexpr std::size_t stripLength = 4;
@@ -204,12 +226,25 @@ Plan planFor(const ExportSource& source, const ExportChoices& choices) {
 }
 
 std::vector<slides::Slide> chosenSlides(ExportSource& source, const ExportChoices& choices) {
-    std::vector<slides::Slide> all = source.slidesFor(choices.extent);
+    const bool playsRun =
+        choices.extent == Extent::stops && isVideo(choices.format) && !source.keyStops().empty();
+    std::vector<slides::Slide> all =
+        source.slidesFor(playsRun ? Extent::milestones : choices.extent);
+    const std::vector<SlideChoice> listed = slideChoices(source, choices);
+    for (std::size_t i = listed.size(); i-- > 0;)
+        if (!listed[i].isChosen) all.erase(all.begin() + static_cast<std::ptrdiff_t>(i));
     if (!hasStepRange(source, choices)) return all;
     std::erase_if(all, [&](const slides::Slide& slide) {
         return slide.at.step < choices.from || slide.at.step > choices.to;
     });
     return all;
+}
+
+std::vector<slides::Slide> previewedSlides(ExportSource& source, const ExportChoices& choices) {
+    std::vector<slides::Slide> slides = chosenSlides(source, choices);
+    if (!slides.empty() && choices.previewedStop && hasSlideList(source, choices))
+        slides.front() = source.slidesFor(Extent::stops).at(*choices.previewedStop);
+    return slides;
 }
 
 drawing::Figure screenFigure(const ScreenView& screen, const ExportChoices& choices) {

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <limits>
+#include <set>
 
 #include "figures/form.h"
 #include "publish/deck.h"
 #include "publish/export_source.h"
+#include "publish/slide_choice.h"
 
 namespace lockstep::publish {
 
@@ -17,6 +19,8 @@ struct ExportChoices {
     theme::Kind theme = theme::Kind::projector;
     Step from = 0;
     Step to = std::numeric_limits<Step>::max();
+    std::set<std::size_t> toggledStops = {};  // those that the user has added or left out
+    std::optional<std::size_t> previewedStop = {};
     bool text = true;
     bool tables = true;
     bool crop = false;
@@ -43,10 +47,16 @@ figures::Form exportForm(const ExportSource& source, ExportChoices& choices,
 std::vector<std::string> storedChoices(const ExportChoices& choices);
 ExportChoices restoredChoices(const ExportSource& source, const std::vector<std::string>& stored);
 
+// The dialog's list of slides to check. Empty if the content is not a run's stops.
+std::vector<SlideChoice> slideChoices(ExportSource& source, const ExportChoices& choices);
+// Adds one of those or leaves it out, and previews it.
+void toggleSlide(ExportChoices& choices, std::size_t index);
+
 Plan planFor(const ExportSource& source, const ExportChoices& choices);
 std::vector<slides::Slide> chosenSlides(ExportSource& source, const ExportChoices& choices);
-inline constexpr const char* noSlidesChosen =
-    "Nothing to export. Choose different content or another range of steps.";
+// For drawPreview(): the same, but the first is the one that the user has last pointed out.
+std::vector<slides::Slide> previewedSlides(ExportSource& source, const ExportChoices& choices);
+inline constexpr const char* noSlidesChosen = "Nothing to export. Choose other content or steps.";
 // The picture if the choices are as on screen.
 drawing::Figure screenFigure(const ScreenView& screen, const ExportChoices& choices);
 // The caption of the preview, such as "1920 × 1080 pixels".

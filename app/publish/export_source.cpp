@@ -46,6 +46,11 @@ const std::vector<slides::Slide>& ExportSource::slidesFor(Extent extent) {
     return slides_.emplace(extent, findSlides(extent)).first->second;
 }
 
+const std::set<std::size_t>& ExportSource::keyStops() {
+    slidesFor(Extent::stops);
+    return keyStops_;
+}
+
 std::vector<slides::Slide> ExportSource::findSlides(Extent extent) {
     const bool wantsStops = extent == Extent::stops || extent == Extent::strip;
     if (lesson_ && (wantsStops || extent == Extent::handout)) {
@@ -68,7 +73,13 @@ std::vector<slides::Slide> ExportSource::findSlides(Extent extent) {
         if (shown.cues && !shown.cues->notes().empty())
             return slides::slidesOfNotes(copy_, shown.cues->notes(), view);
         auto stops = slides::slidesOf(lesson::stopsOf(copy_));
-        return stops.empty() ? slides::keySlides(copy_, {end.branch, 0, Time{}}, end, view) : stops;
+        if (!stops.empty()) return stops;
+        if (extent == Extent::strip)
+            return slides::keySlides(copy_, {end.branch, 0, Time{}}, end, view);
+        slides::OfferedSlides offered =
+            slides::offeredSlides(copy_, {end.branch, 0, Time{}}, end, view);
+        keyStops_ = std::move(offered.chosen);
+        return std::move(offered.slides);
     }
     const auto each = extent == Extent::steps ? slides::Each::step : slides::Each::milestone;
     return slides::slidesOf(copy_, stepsOf(*copy_, each, {end.branch, 0, Time{}}, end), end);

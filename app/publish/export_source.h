@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 
 #include "catalog/catalog.h"
 #include "publish/screen_view.h"
@@ -38,6 +39,8 @@ public:
     bool hasRun() const { return current_.has_value(); }
     // Computed on first use, from a copy, so that the run on screen stays where it is.
     const std::vector<slides::Slide>& slidesFor(Extent extent);
+    // The indexes of the stops that a run without notes exports by default. Empty for any other.
+    const std::set<std::size_t>& keyStops();
     // For choosing a range of steps. A lesson has several runs, so it has no last step.
     std::optional<Step> lastStep() const;
     std::string title() const;
@@ -53,6 +56,7 @@ private:
     std::optional<lesson::Lesson> lesson_;
     std::optional<ScreenView> screen_;
     std::map<Extent, std::vector<slides::Slide>> slides_;
+    std::set<std::size_t> keyStops_;
     std::shared_ptr<Timeline> copy_;
 };
 

@@ -7,7 +7,7 @@ add_library(lockstep_slides STATIC
     html.cpp
     image_header.cpp
     live_deck.cpp
-    live_page.cpp
+    live_slides.cpp
     note_check.cpp
     page_breaks.cpp page_layout.cpp
     placement.cpp

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "lesson/stops.h"
 #include "session/playback/cue_table.h"
@@ -42,18 +41,14 @@ std::map<Importance, std::vector<std::size_t>> rankCues(const std::vector<Cue>& 
 }
 
 // A rank that does not fit whole is sampled evenly, ending with its last cue.
-std::vector<Cue> mostImportant(const std::vector<Cue>& cues) {
+std::set<std::size_t> mostImportant(const std::vector<Cue>& cues, std::size_t most) {
     std::set<std::size_t> chosen;
     for (const auto& [importance, indexes] : rankCues(cues)) {
-        const std::size_t count = std::min(indexes.size(), maxKeySlides - chosen.size());
+        const std::size_t count = std::min(indexes.size(), most - chosen.size());
         for (std::size_t i = 1; i <= count; ++i)
             chosen.insert(indexes[i * indexes.size() / count - 1]);
     }
-    std::vector<Cue> kept;
-    kept.reserve(chosen.size());
-    for (const std::size_t index : chosen)
-        kept.push_back(cues[index]);
-    return kept;
+    return chosen;
 }
 
 std::vector<Slide> slidesOfCues(const std::shared_ptr<Timeline>& run, const std::vector<Cue>& cues,
@@ -70,6 +65,13 @@ std::vector<Slide> slidesOfCues(const std::shared_ptr<Timeline>& run, const std:
 
 }  // namespace
 
+std::string titleOf(const Cue& cue, const Timeline& run) {
+    if (cue.sentence.empty()) return {};
+    // The cues that follow a note have its options, but not its title.
+    const std::string& own = cue.source == Cue::Source::note ? cue.options.title : cue.label;
+    return own.empty() ? run.topic().info().title : own;
+}
+
 std::vector<Slide> slidesOfNotes(const std::shared_ptr<Timeline>& run,
                                  const session::PlacedNotes& notes, const lesson::View& view) {
     std::vector<Cue> cues;
@@ -80,8 +82,9 @@ std::vector<Slide> slidesOfNotes(const std::shared_ptr<Timeline>& run,
     return slidesOfCues(run, cues, std::make_shared<session::CueTable>(*run, content, notes), view);
 }
 
-std::vector<Slide> keySlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
-                             const lesson::RunPosition& to, const lesson::View& view) {
+OfferedSlides offeredSlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
+                            const lesson::RunPosition& to, const lesson::View& view) {
+    constexpr std::size_t maxOffered = 100;
     lesson::moveTo(*run, to);
     const auto table = std::make_shared<session::CueTable>(*run);
     std::vector<Cue> cues;
@@ -90,8 +93,28 @@ std::vector<Slide> keySlides(const std::shared_ptr<Timeline>& run, const lesson:
         // The run may end before the messages get to where the cue would rest.
         cues.emplace_back(cue).time = std::min(cue.time, to.time);
     }
-    if (cues.empty()) return {slideOf(run, view)};
-    return slidesOfCues(run, mostImportant(cues), table, view);
+    if (cues.empty()) return {{slideOf(run, view)}, {0}};
+    const std::set<std::size_t> key = mostImportant(cues, maxKeySlides);
+    std::set<std::size_t> indexes = mostImportant(cues, maxOffered);
+    indexes.insert(key.begin(), key.end());
+    OfferedSlides offered;
+    std::vector<Cue> kept;
+    for (const std::size_t index : indexes) {
+        if (key.contains(index)) offered.chosen.insert(kept.size());
+        kept.push_back(cues[index]);
+    }
+    offered.slides = slidesOfCues(run, kept, table, view);
+    return offered;
+}
+
+std::vector<Slide> keySlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
+                             const lesson::RunPosition& to, const lesson::View& view) {
+    OfferedSlides offered = offeredSlides(run, from, to, view);
+    std::vector<Slide> slides;
+    slides.reserve(offered.chosen.size());
+    for (const std::size_t index : offered.chosen)
+        slides.push_back(std::move(offered.slides[index]));
+    return slides;
 }
 
 }  // namespace lockstep::slides

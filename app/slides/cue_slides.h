@@ -2,11 +2,16 @@
 // A run without a lesson exports as its cues, one on each slide.
 #pragma once
 
+#include <set>
+
 #include "slides/slide.h"
 
 namespace lockstep::slides {
 
 inline constexpr std::size_t maxKeySlides = 12;
+
+// A few words for the top of its slide. Empty on the way to a cue.
+std::string titleOf(const session::Cue& cue, const Timeline& run);
 
 // The cue at the run's current position.
 Slide slideOfCue(const std::shared_ptr<Timeline>& run, const lesson::View& view, session::Cue cue);
@@ -17,5 +22,13 @@ std::vector<Slide> slidesOfNotes(const std::shared_ptr<Timeline>& run,
 // The most important cues between two positions of one branch, or `to` itself if there are none.
 std::vector<Slide> keySlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
                              const lesson::RunPosition& to, const lesson::View& view = {});
+
+// The same slides, among up to a hundred others that a user can choose from.
+struct OfferedSlides {
+    std::vector<Slide> slides;
+    std::set<std::size_t> chosen;
+};
+OfferedSlides offeredSlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
+                            const lesson::RunPosition& to, const lesson::View& view);
 
 }  // namespace lockstep::slides

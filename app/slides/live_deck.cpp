@@ -10,7 +10,6 @@
 #include "drawing/text_width.h"
 #include "figures/kit/marks.h"
 #include "session/presentation/presentation_actions.h"
-#include "slides/live_page.h"
 #include "slides/unseen_way.h"
 
 namespace lockstep::slides {
@@ -134,14 +133,29 @@ Slide LiveDeck::currentSlide() {
 }
 
 void LiveDeck::layOutLiveRun(drawing::Size size) {
-    const session::Cue* cue = simulation_.presenter.cue();
-    slide_ = titleSlide(cue ? cue->plainSentence() : "", {});
+    slide_ = {};
+    slide_.run = simulation_.run.sharedTimeline();
     slide_.layout = lesson::SlideLayout::wide;
-    pages_ = {{size, 0, slide_.title, {}, {}}};
-    placement_ = livePlacement(size, options_.needsColumn);
+    if (const session::Cue* cue = simulation_.presenter.cue()) {
+        slide_.cue = *cue;
+        slide_.title = cue->plainSentence();
+    }
+    placement_ = stagePlacement(size, options_.needsColumn);
     placement_.labelPoints *= options_.zoom;
-    // A "what if" opens with the settings beside it, which must not crowd out any panel.
-    if (player_.stop()) placement_.labelPoints *= placement_.diagram.width / size.width;
+    if (size != renderer_.pages().size()) fitted_.clear();
+    renderer_.resize(size);
+    pages_ = renderer_.layOut(slide_, placement_);
+}
+
+// Once a "what if" has moved the run, the slide's text may be false. Returns the diagram's size.
+drawing::Size LiveDeck::giveTextAreaToCallout() {
+    const drawing::Size kept = placement_.diagramSize();
+    slide_.blocks = blocksOfKind(slide_.blocks, Block::Kind::heading);
+    pages_ = renderer_.layOut(slide_, placement_, options_.zoom);
+    drawing::Rect& area = placement_.diagram;
+    area.width = std::max(area.right(), placement_.text.right()) - area.x;
+    area.height = std::max(area.bottom(), placement_.text.bottom()) - area.y;
+    return kept;
 }
 
 void LiveDeck::layOutSlide(drawing::Size size) {
@@ -176,16 +190,26 @@ void LiveDeck::layOut(const Options& options) {
         beforeWhatIf_ = PagePosition{page_, showsTitle_};
     if (player_.mode() != session::PresentationMode::slide) showsTitle_ = false;
     const drawing::Size size = pageFor(options.screen);
-    if (isLive()) simulation_.presenter.leaveSlide();
-    // On a wider screen, longer lines of text would only be harder to read.
-    isLive() ? layOutLiveRun(size) : layOutSlide({drawing::slideSize.width, size.height});
+    // A "what if" keeps the slide's picture, unless a panel needs the space.
+    const lesson::Stop* stop = player_.stop();
+    const bool hasMoved = player_.view().isExploring;
+    const bool keepsSlide = !isLive() || (stop && session::showsRun(stop->view) &&
+                                          !options.needsColumn && !(hasMoved && stop->cue));
+    drawing::Size keptArea;
+    if (keepsSlide) {
+        // On a wider screen, longer lines of text would only be harder to read.
+        layOutSlide({drawing::slideSize.width, size.height});
+        if (hasMoved && !simulation_.flow.view().isAsking) keptArea = giveTextAreaToCallout();
+    }
+    if (!keepsSlide || keptArea.width > 0) simulation_.presenter.leaveSlide(keptArea);
+    if (!keepsSlide) layOutLiveRun(size);
     chart_ = options.chart && *options.chart < charts().size() ? drawChart(charts()[*options.chart])
                                                                : drawing::Figure();
     for (drawing::Figure& page : pages_)
         addDiagram(page, chart_, placement_.diagram);
     page_ = std::min(page_, pages_.size() - 1);
     visiblePage_ = revealedPage(pages_[page_], revealed_);
-    if (!isLive()) simulation_.presenter.showSlide(slide_.cue);
+    if (keepsSlide && keptArea.width == 0) simulation_.presenter.showSlide(slide_.cue);
 }
 
 std::vector<figures::ChartSpec> LiveDeck::charts() const {
@@ -259,10 +283,9 @@ std::size_t LiveDeck::number() const {
 std::optional<drawing::Figure> LiveDeck::drawNext() {
     if (showsTitle_) return renderer_.draw(fittedSlide(0)).front();
     const std::size_t next = static_cast<std::size_t>(player_.view().number) + 1;
-    const bool hasHiddenItems = revealed_ < revealStepCount(pages_[page_]);
-    if (slide_.placement && (hasHiddenItems || page_ + 1 < pages_.size())) {
+    if (slide_.placement && !isLive() && (hasHiddenItems() || page_ + 1 < pages_.size())) {
         drawing::Figure continued =
-            hasHiddenItems ? revealedPage(pages_[page_], revealed_ + 1) : pages_[page_ + 1];
+            hasHiddenItems() ? revealedPage(pages_[page_], revealed_ + 1) : pages_[page_ + 1];
         if (hasDiagram() && chart_.marks.empty()) {
             addDiagram(continued, renderer_.drawDiagram(slide_, placement_).figure,
                        placement_.diagram);

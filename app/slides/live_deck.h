@@ -6,6 +6,7 @@
 #include "figures/kit/chart_panel.h"
 #include "session/presentation/presentation_controller.h"
 #include "slides/renderer.h"
+#include "slides/slide_entry.h"
 
 namespace lockstep::slides {
 
@@ -41,7 +42,7 @@ public:
     const Slide& slide() const { return slide_; }
     bool hasDiagram() const { return slide_.hasDiagram(); }
     const Placement& placement() const { return placement_; }
-    // Without a stop, and in a "what if", the stage fills the page.
+    // Without a stop, and in a "what if", the simulation has the keys.
     bool isLive() const { return player_.isLive() && simulation_.run.hasTimeline(); }
 
     // Runs one of session::presentationKeys(). False if the front end has to do that.
@@ -52,6 +53,13 @@ public:
     // there is neither in that direction.
     bool turnPage(int by);
     const drawing::Figure& page() const { return visiblePage_; }
+    // How many of the page's incremental items are shown.
+    std::size_t revealed() const;
+    void reveal(std::size_t count);
+
+    // What "Go to slide" lists. A live run has its scenario's cues, and then the topic's scenarios.
+    std::vector<SlideEntry> entries() const;
+    void openEntry(std::size_t index);
 
     std::vector<figures::ChartSpec> charts() const;
     // Has no marks unless a chart is shown.
@@ -63,6 +71,7 @@ public:
     std::size_t number() const;
     // The page that comes next, with its diagram.
     std::optional<drawing::Figure> drawNext();
+    std::string describeNext() const;
     std::size_t count() const { return numberOf(player_.presentation().stops.size()) - 1; }
     // "3 of 40", or "Step 12" if there are no stops.
     std::string describePosition() const;
@@ -88,6 +97,9 @@ private:
     Slide currentSlide();
     void layOutSlide(drawing::Size size);
     void layOutLiveRun(drawing::Size size);
+    drawing::Size giveTextAreaToCallout();
+    bool hasHiddenItems() const;
+    std::size_t scenarioCueCount() const;
     drawing::Figure drawChart(const figures::ChartSpec& spec) const;
 
     session::PresentationController& player_;

@@ -79,8 +79,9 @@ void NumberInput::setTyped(const std::optional<std::string>& digits) {
 std::string NumberInput::prompt() const {
     if (!typed_) return {};
     if (typed_->empty()) {
-        return player_.hasStops() ? "Type a slide number and press Enter."
-                                  : "Type a step number and press Enter.";
+        return player_.hasStops()
+                   ? "Choose a slide, or type its number and press Enter."
+                   : "Choose a slide or a scenario, or type a step number and press Enter.";
     }
     return text::message(
         player_.hasStops() ? "Go to slide {number} (Enter)" : "Go to step {number} (Enter)",

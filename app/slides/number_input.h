@@ -33,6 +33,8 @@ public:
     bool takeCommand(std::string_view id, int digit);
     void cancel() { setTyped(std::nullopt); }
     bool isTyping() const { return typed_.has_value(); }
+    // After "Go to slide", until a digit is typed.
+    bool isListing() const { return typed_ && typed_->empty(); }
     // Shows the slide number while it is typed, and is otherwise empty.
     std::string prompt() const;
 

@@ -14,6 +14,7 @@
 #include "lesson/branding.h"
 #include "lesson/images.h"
 #include "lesson/markdown_nodes.h"
+#include "slides/cue_slides.h"
 
 namespace lockstep::slides {
 namespace {
@@ -113,9 +114,6 @@ struct TitleAndBody {
 // A script's note or a step has no heading, so its first paragraph serves as one. Whatever is too
 // long for a title goes into the body, below the topic's name.
 TitleAndBody separateTitle(const Slide& slide, const drawing::Rect& area) {
-    // The cues that follow a note have its options, but not its title.
-    if (slide.cue && slide.cue->source == session::Cue::Source::note)
-        return {slide.cue->options.title, {}};
     if (slide.view.isUntitled) return {{}, without(slide.blocks, Block::Kind::heading)};
     if (!slide.blocks.empty()) {
         const Block& first = slide.blocks.front();
@@ -319,8 +317,20 @@ std::vector<Figure> PageLayout::layOutBody(const Slide& slide, const std::vector
     return column_.layOut(blocks, area, style);
 }
 
+Figure PageLayout::layOutAroundStage(const Slide& slide) {
+    const drawing::Rect top = stageTitleArea(page_);
+    const std::string title =
+        drawing::elided(slide.cue ? titleOf(*slide.cue, *slide.run) : "", 0.95 * top.width,
+                        stageTitlePoints / drawing::pointsPerPixel, drawing::Weight::bold);
+    Figure page;
+    if (const auto mark = fitTitle(title, top, stageTitlePoints)) page.marks.push_back(*mark);
+    addFooter(page, slide, 0, stageFooterArea(page_), column_);
+    return page;
+}
+
 std::vector<Figure> PageLayout::layOutContent(const Slide& slide, const Placement& placement,
                                               double zoom, bool mayShrink) {
+    if (placement.isStage) return {layOutAroundStage(slide)};
     const drawing::Rect top = titleArea(page_);
     TitleAndBody parts = separateTitle(slide, top);
     std::vector<drawing::Mark> question;

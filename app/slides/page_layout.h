@@ -40,6 +40,7 @@ private:
                                                  const ColumnStyle& style, bool isLeft);
     std::vector<drawing::Figure> layOutBody(const Slide& slide, const std::vector<Block>& blocks,
                                             drawing::Rect area, const ColumnStyle& style);
+    drawing::Figure layOutAroundStage(const Slide& slide);
     std::vector<drawing::Figure> layOutContent(const Slide& slide, const Placement& placement,
                                                double zoom, bool mayShrink);
 

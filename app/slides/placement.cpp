@@ -13,6 +13,7 @@ namespace lockstep::slides {
 namespace {
 
 constexpr double sideMarginShare = 0.06;
+constexpr double stageMargin = 38;
 constexpr double titleTop = 24;
 constexpr double titleHeight = 88;
 constexpr double bodyTop = 128;
@@ -70,15 +71,27 @@ drawing::Rect footerArea(drawing::Size page) {
     return {body.x, body.bottom() + diagramBleed, body.width, footerHeight};
 }
 
+drawing::Rect stageTitleArea(drawing::Size page) {
+    return {stageMargin, 6, page.width - 2 * stageMargin, 52};
+}
+
+drawing::Rect stageFooterArea(drawing::Size page) {
+    return {stageMargin, page.height - footerHeight, page.width - 2 * stageMargin, footerHeight};
+}
+
 Placement standardPlacement(drawing::Size page) { return besideText(page, 630.0 / 1280); }
 
-Placement stagePlacement(drawing::Size page) {
-    // At this width, two lines hold any callout, and figures::slideDiagramSize fits above them.
-    constexpr double scale = drawing::slideSize.width / 800;
-    return {{0, 0, page.width, footerArea(page).y + bandOverlap},
-            bodyArea(page),
-            {},
-            scale * drawing::size::small * drawing::pointsPerPixel};
+Placement stagePlacement(drawing::Size page, bool hasColumn) {
+    constexpr double columnWidth = 480;
+    constexpr double columnMargin = 16;
+    const double top = stageTitleArea(page).bottom();
+    const double height = stageFooterArea(page).y - top;
+    const drawing::Rect column{page.width - columnWidth, top, columnWidth, height};
+    const double width = hasColumn ? column.x : page.width;
+    return {.diagram = {0, top, width, height},
+            .text = grown(column, -columnMargin),
+            .labelPoints = minLectureLabelPoints * width / page.width,  // crowds out no panel
+            .isStage = true};
 }
 
 Placement shortTextPlacement(drawing::Size page) {

@@ -7,6 +7,7 @@
 namespace lockstep::slides {
 
 inline constexpr double titlePoints = 36;
+inline constexpr double stageTitlePoints = 27;
 inline constexpr double bodyPoints = 24;
 // Text shrinks this far before it continues on another page.
 inline constexpr double minBodyPoints = 18;
@@ -21,6 +22,7 @@ struct Placement {
     drawing::Rect text;
     drawing::Rect question = {};  // above both; if empty, a poll's question is part of the text
     double labelPoints = standardLabelPoints;
+    bool isStage = false;  // the title and the footer are narrow strips
 
     // Pixels per unit of the diagram, and its size in those units.
     double diagramScale() const;
@@ -39,11 +41,14 @@ inline bool isTall(drawing::Size page) { return page.width < 1.55 * page.height;
 drawing::Rect titleArea(drawing::Size page);
 drawing::Rect bodyArea(drawing::Size page);
 drawing::Rect footerArea(drawing::Size page);
+drawing::Rect stageTitleArea(drawing::Size page);
+drawing::Rect stageFooterArea(drawing::Size page);
 
 // The diagram gets figures::slideDiagramSize, which every topic can fill, with the text beside it.
 Placement standardPlacement(drawing::Size page);
-// For the stage's picture, which has everything above the footer.
-Placement stagePlacement(drawing::Size page);
+// For the stage's picture, which has everything between the title and the footer. A presentation's
+// banners and toolbar lie over those two. With `hasColumn`, the text area is kept free for a panel.
+Placement stagePlacement(drawing::Size page, bool hasColumn = false);
 Placement shortTextPlacement(drawing::Size page);
 Placement widePlacement(drawing::Size page, double textHeight);
 Placement pollPlacement(drawing::Size page, double questionHeight);

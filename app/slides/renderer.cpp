@@ -40,13 +40,17 @@ figures::View Renderer::viewOf(const Slide& slide, drawing::Size size) const {
     view.tables = layout_.tables;
     view.isSlide = layout_.isSlide;
     if (layout_.isSlide || layout_.keepsTextSize) view.minScale = figures::slideMinScale;
-    if (showsText() && slide.cue) view.minScale = 1;
     session::applyLessonView(view, slide.view, slide.run->topic().info());
     view.state = slide.state;
     const auto reserved = reserved_.find(slide.run.get());
     if (view.state.reserved.empty() && reserved != reserved_.end())
         view.state.reserved = reserved->second;
     if (lesson::positionOf(*slide.run) != slide.at) lesson::moveTo(*slide.run, slide.at);
+    if (showsText() && slide.cue) {
+        const figures::TopicFigures& topic = *figures_.find(slide.run->topic().info().id);
+        session::prepareForProjector(view);
+        spaces_[slide.run.get()].reserveIn(view, topic, *slide.run);
+    }
     if (!view.state.instant.time && layout_.isSlide)
         view.state.instant = session::restingInstant(slide.run->moment(), slide.view);
     return view;
@@ -109,17 +113,7 @@ std::vector<drawing::Figure> Renderer::layOut(const Slide& slide, const Placemen
 Placement Renderer::placementOf(std::span<const Slide> slides) {
     if (showsFigure(slides.front())) return figurePlacement(slides.front(), pages_, compose_);
     if (!slides.front().hasDiagram()) return {{}, bodyArea(layout_.size)};
-    if (slides.front().cue) {
-        const auto hasTitle = [](const Slide& one) {
-            return one.cue && !one.cue->options.title.empty();
-        };
-        Placement placement = stagePlacement(layout_.size);
-        if (std::ranges::any_of(slides, hasTitle)) {
-            placement.diagram.y = titleArea(layout_.size).bottom();
-            placement.diagram.height -= placement.diagram.y;
-        }
-        return placement;
-    }
+    if (slides.front().cue) return stagePlacement(layout_.size);
     return choosePlacement(slides, pages_, [this](const Slide& slide, const Placement& placement) {
         return drawDiagram(slide, placement);
     });

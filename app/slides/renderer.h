@@ -5,6 +5,7 @@
 #include <map>
 
 #include "figures/view.h"
+#include "session/stage/cue_frame.h"
 #include "session/stage/second_lane.h"
 #include "slides/figure_slide.h"
 #include "slides/placement_search.h"
@@ -76,6 +77,7 @@ private:
     FigureComposer compose_;  // without one, the area of a figure stays empty
     PageLayout pages_;
     std::map<const Timeline*, figures::ReservedSpace> reserved_;
+    mutable std::map<const Timeline*, session::RunSpace> spaces_;
     mutable std::map<const Timeline*, session::SecondLane> lanes_;
     drawing::Rect painted_;  // by any of the slides
 };

@@ -30,19 +30,12 @@ void addPlain(std::vector<Block>& blocks, Block::Kind kind, const std::string& t
     blocks.push_back({kind, {std::move(node)}});
 }
 
-std::string rightAnswer(const Stop& stop, const lesson::AnswerKey& key) {
-    std::vector<std::string> words = lesson::rightWords(*stop.ask, key);
-    for (std::string& name : words)
-        if (stop.ask->kind == AskKind::click && stop.run) name = stop.run->setup().label(name);
-    return text::join(words, ", ");
-}
-
 // Without a key, the choices are still open. Typed and clicked answers have none to show.
 void addChoices(std::vector<Block>& blocks, const Stop& stop, const lesson::AnswerKey* key) {
     using enum Block::Kind;
     const lesson::Ask& ask = *stop.ask;
     if (ask.kind == AskKind::click || ask.kind == AskKind::number) {
-        if (key) addPlain(blocks, answer, rightAnswer(stop, *key));
+        if (key) addPlain(blocks, answer, text::join(lesson::rightWords(ask, *key), ", "));
         return;
     }
     const bool isSorted = key && ask.kind == AskKind::order;
@@ -136,7 +129,7 @@ Slide slideOf(const Stop& stop) {
         slide.blocks.push_back({Block::Kind::text, {node}});
     slide.title = lesson::headlineOf(stop);
     slide.caption = stop.ask && stop.key && !stop.key->sheet
-                        ? "Answer: " + rightAnswer(stop, *stop.key)
+                        ? "Answer: " + text::join(lesson::rightWords(*stop.ask, *stop.key), ", ")
                         : slide.title;
     slide.notes = lesson::plainText(stop.notes);
     return slide;

@@ -43,7 +43,7 @@ add_library(lockstep_window STATIC
     widgets/grouped_grid.cpp widgets/menu_button.cpp widgets/paragraph.cpp
     widgets/cue_controls.cpp widgets/picture_menu.cpp widgets/still_figure.cpp
     widgets/roles.cpp widgets/sheet.cpp widgets/toggle_switch.cpp widgets/section_page.cpp
-    presenting/menu_margin.cpp presenting/presentation_bars.cpp
+    presenting/presentation_bars.cpp presenting/slide_list.cpp presenting/banner_strip.cpp
     widgets/save_warning.cpp widgets/double_click_guard.cpp widgets/focus_return.cpp runs/deck_dialog.cpp)
 target_link_libraries(lockstep_window
     PUBLIC lockstep_builder lockstep_publish lockstep_session lockstep_theme

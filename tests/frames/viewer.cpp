@@ -130,6 +130,7 @@ double Viewer::watchWhile(double seconds, const std::function<bool()>& continues
 
 void Viewer::rebuild() {
     session::Presenter& presenter = simulation_.presenter;
+    presenter.hasLinks = !screen_.viewport.isSlide;
     frame_.run = &simulation_.run.timeline();
     frame_.topic = presenter.topic();
     frame_.view = presenter.view(screen_.viewport);

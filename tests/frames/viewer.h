@@ -29,8 +29,7 @@ struct Screen {
 inline constexpr Screen windowScreen{"window", {{1366, 630}}};
 inline constexpr Screen inspectScreen{"inspect", {{1000, 560}}};
 inline constexpr Screen projectorScreen{
-    "projector",
-    {.pixels = {1280 / drawing::projectedScale, 720 / drawing::projectedScale}, .isSlide = true}};
+    "projector", {.pixels = {660, 318}, .isSlide = true}};  // of slides::stagePlacement
 inline constexpr Screen phoneScreen{"phone", {{360, 480}}, true};
 inline constexpr std::array allScreens{windowScreen, phoneScreen, projectorScreen, inspectScreen};
 

@@ -73,6 +73,10 @@ protected:
     void press(std::string_view key) { command(session::clickerCommand(key)); }
     Step step() const { return simulation.run.timeline().step(); }
     int stop() const { return player->view().number; }
+    drawing::Figure diagram() {
+        return *simulation.presenter.frame(
+            {.pixels = deck->placement().diagramSize(), .isSlide = true});
+    }
 
     Catalog catalog = allTopics();
     figures::FigureCatalog topics = figures::allFigures();
@@ -143,26 +147,21 @@ TEST_F(ClickerTest, CutsToASlideWhosePanelsCannotShowTheSteps) {
     EXPECT_EQ(step(), player->stop()->at.step);
 }
 
-TEST_F(ClickerTest, AWhatIfHasTheStandardPanelsAndLeavesTheSlideUnchanged) {
-    presentText(electionLecture("logs"));
+TEST_F(ClickerTest, AWhatIfMakesTheSlidesOwnPictureLiveAndLeavesTheSlideUnchanged) {
+    presentText(electionLecture("cluster"));
     const drawing::Figure page = deck->page();
     const Placement placement = deck->placement();
     const lesson::View view = simulation.flow.view();
-    ASSERT_FALSE(view.panels.empty());
+    const drawing::Figure before = diagram();
     player->beginWhatIf();
     deck->layOut({});
     ASSERT_TRUE(deck->isLive());
-    for (const bool showsSettings : {true, false}) {
-        deck->layOut({.needsColumn = showsSettings});
-        simulation.presenter.useFigures(topics);
-        const drawing::Figure live = *simulation.presenter.frame(
-            {.pixels = deck->placement().diagramSize(), .isSlide = true});
-        EXPECT_NE(findMark(live, "server/S1"), nullptr);
-        EXPECT_NE(findMark(live, "log/empty"), nullptr) << showsSettings;
-    }
-    EXPECT_TRUE(simulation.flow.view().panels.empty());
-    EXPECT_TRUE(simulation.flow.view().emphasis.empty());
+    EXPECT_TRUE(deck->page() == page);
+    EXPECT_TRUE(diagram() == before);
     ASSERT_EQ(simulation.run.act("crash S2"), "");
+    deck->layOut({});
+    EXPECT_EQ(deck->placement().diagram.corner(), placement.diagram.corner());
+    EXPECT_EQ(findMark(diagram(), "server/S4")->place, findMark(before, "server/S4")->place);
     ASSERT_NE(simulation.presenter.cue(), nullptr);
     EXPECT_THAT(simulation.presenter.cue()->sentence, HasSubstr("S2"));
     command("return");
@@ -245,13 +244,38 @@ TEST_F(ClickerTest, NoCalloutSpeaksOnALessonsSlideOrWhileAPollIsOpen) {
     presentText(pollLecture);
     EXPECT_FALSE(simulation.presenter.speaks());
     player->beginWhatIf();
+    ASSERT_EQ(simulation.run.act("crash S3"), "");
     deck->layOut({});
     EXPECT_NE(simulation.presenter.cue(), nullptr);
     player->goTo(1);
     player->beginWhatIf();
+    ASSERT_EQ(simulation.run.act("timeout S2"), "");
     deck->layOut({});
     EXPECT_EQ(simulation.presenter.cue(), nullptr);
-    EXPECT_EQ(deck->page().title, "");
+    EXPECT_TRUE(simulation.flow.view().isAsking);
+    EXPECT_EQ(deck->page().title, "Will S2 lead?");
+}
+
+TEST_F(ClickerTest, GoToSlideListsTheTitles) {
+    presentText(electionLecture("cluster"));
+    const std::vector<SlideEntry> entries = deck->entries();
+    const auto after = std::ranges::find(entries, "After", &SlideEntry::title);
+    ASSERT_NE(after, entries.end());
+    const auto index = static_cast<std::size_t>(after - entries.begin());
+    deck->openEntry(index);
+    deck->layOut({});
+    EXPECT_EQ(deck->page().title, "After");
+    EXPECT_TRUE(deck->entries().at(index).isCurrent);
+}
+
+TEST_F(ClickerTest, GoToSlideSwitchesTheScenarioOfALiveRun) {
+    simulation.sandbox.openTopic(*catalog.find("raft"));
+    present({});
+    const std::vector<SlideEntry> entries = deck->entries();
+    const auto first = std::ranges::find(entries, true, &SlideEntry::isScenario);
+    ASSERT_GT(entries.end() - first, 1);
+    deck->openEntry(static_cast<std::size_t>(first - entries.begin()) + 1);
+    EXPECT_EQ(simulation.sandbox.scenario(), 1U);
 }
 
 TEST_F(ClickerTest, AnActionOnASlideGetsAnAnswer) {

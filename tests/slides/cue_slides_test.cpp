@@ -55,7 +55,8 @@ TEST_F(CueSlides, ANoteIsACalloutAtItsSubjectAndItsReasonIsForTheSpeaker) {
         ASSERT_NE(subject, nullptr);
         const drawing::Rect near = grown(boundsOf(*subject), 8);
         EXPECT_TRUE(overlap(boundsOf(*findMark(page, "cue/box")), near));
-        EXPECT_EQ(findMark(page, "slide-title/1"), nullptr) << "one voice";
+        EXPECT_NE(findMark(page, "slide-title/1"), nullptr);
+        EXPECT_LE(slide.cue->options.title.size(), 48U) << "a title is no second sentence";
         EXPECT_EQ(slide.title.find('*'), std::string::npos);
         EXPECT_EQ(slide.notes, slide.cue->options.reason);
         EXPECT_THAT(legibilityProblems(page, minLabelPoints / drawing::pointsPerPixel), IsEmpty());
@@ -117,7 +118,7 @@ TEST_F(CueSlides, ATitleGoesAboveTheDiagramAndMovesNoNode) {
         play("topic raft\nnote One.\ncrash S1\nnote \"Two.\" title \"S1 crashes\" at S1\n"))));
     const drawing::Figure untitled = renderer.draw(slides.at(0)).at(0);
     const drawing::Figure titled = renderer.draw(slides.at(1)).at(0);
-    EXPECT_EQ(findMark(untitled, "slide-title/1"), nullptr);
+    EXPECT_NE(findMark(untitled, "slide-title/1"), nullptr);
     const drawing::Mark* title = findMark(titled, "slide-title/1");
     ASSERT_NE(title, nullptr);
     for (const char* item : {"server/S1", figures::cueCardId})

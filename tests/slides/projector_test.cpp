@@ -54,7 +54,7 @@ struct Projector {
         std::vector<const figures::Panel*> shown;
         for (const figures::Panel& panel : all.panels)
             if (std::ranges::count(names, panel.name) > 0) shown.push_back(&panel);
-        return layOutPanels(shown, viewport().pixels, 0);
+        return layOutAroundCue(shown, viewport().pixels, 0, figures::Squeeze::none);
     }
     std::string sentence() const {
         return simulation.presenter.cue() ? simulation.presenter.cue()->plainSentence() : "";
@@ -78,7 +78,8 @@ TEST(LiveRun, EveryScenarioKeepsItsLayoutAndItsTextSize) {
                 Projector projector{screen};
                 projector.presentRun(id, i);
                 const figures::PanelLayout first = projector.layout();
-                EXPECT_GE(first.scale, 1);
+                EXPECT_GE(first.scale * projector.deck->placement().labelPoints,
+                          first.areas.size() > 1 ? 15 : 16);
                 bool isSame = true;
                 for (int step = 0; step < 150 && projector.simulation.run.step(); ++step)
                     if (step % 5 == 0) isSame = isSame && projector.layout().areas == first.areas;
@@ -108,8 +109,9 @@ TEST(LiveRun, ThePageHasTheShapeOfTheScreen) {
         projector.presentRun("paxos");
         const drawing::Size page = projector.deck->page().size;
         EXPECT_NEAR(page.width / page.height, screen.width / screen.height, 0.002);
+        const double top = stageTitleArea(page).bottom();
         EXPECT_EQ(projector.deck->placement().diagram,
-                  (drawing::Rect{0, 0, page.width, page.height}));
+                  (drawing::Rect{0, top, page.width, stageFooterArea(page).y - top}));
     }
 }
 

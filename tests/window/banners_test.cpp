@@ -15,6 +15,7 @@
 #include "window/grade/grade_inputs.h"
 #include "window/grade/grade_window.h"
 #include "window/painted_text.h"
+#include "window/presenting/wall_words.h"
 #include "window/real_input.h"
 #include "window/sections/sections.h"
 #include "window/study/page.h"
@@ -70,7 +71,10 @@ protected:
         }
         const QWidget& row = *label->parentWidget();
         EXPECT_EQ(unclippedArea(row).size(), row.size());
+        // On the projector, a banner lies over the slide's title. That test checks the diagram.
+        const auto* slide = top.findChild<window::PresentationText*>();
         for (const QWidget* other : top.findChildren<QWidget*>()) {
+            if (slide && slide->parentWidget()->isAncestorOf(other)) continue;
             const bool isRelated = other->isAncestorOf(&row) || row.isAncestorOf(other);
             // The announcer is a single transparent pixel for screen readers.
             if (isRelated || !other->isVisible() || other->window() != &top ||
@@ -258,7 +262,22 @@ TEST_F(Banners, AClosedSaveWarningStaysClosedButQuittingStillAsks) {
     expectReadable(*window, notSaved);
 }
 
-TEST_F(Banners, APresentationShowsThemBesideTheSlideOrOnlyToThePresenter) {
+TEST_F(Banners, OnTheProjectorTheyNeitherCoverNorResizeTheDiagram) {
+    enter("raft");
+    window->presenting().presentRun();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(audience()));
+    audience()->hideMessage();
+    settleLayout();
+    const QRect diagram = unclippedArea(audience()->view());
+    const QString message = u"There is no slide 99."_s;
+    audience()->shownSession().tell(message);
+    const QToolButton* close = expectReadable(*audience(), message);
+    ASSERT_NE(close, nullptr);
+    EXPECT_EQ(unclippedArea(audience()->view()), diagram);
+    EXPECT_FALSE(unclippedArea(*close->parentWidget()).intersects(diagram));
+}
+
+TEST_F(Banners, APresentationShowsThemOverTheTitleOrOnlyToThePresenter) {
     window->presenting().presentLesson(*lessons().shelf().find(u"raft/lecture"_s));
     ASSERT_TRUE(QTest::qWaitForWindowActive(audience()));
     expectReadableAndClose(*audience(), u"Use the arrow keys or a clicker."_s);

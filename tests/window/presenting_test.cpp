@@ -248,6 +248,8 @@ TEST_F(Presenting, ASettingChangesOnlyTheWhatIf) {
     give("raft/lecture");
     press(Qt::Key_O);
     auto* panel = wall().findChild<window::SettingsPanel*>();
+    EXPECT_FALSE(panel->isVisible());
+    press(Qt::Key_O);
     ASSERT_TRUE(panel->isVisible());
     EXPECT_FALSE(panel->geometry().intersects(wall().view().geometry()));
     panel->servers()->setValue(6);

@@ -62,9 +62,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                                : Placement{Dock::center,
                                            {372, std::max(170.0, 23 * rows)},
                                            {900, std::max(300.0, 30 * rows)}};
-    result.panels.push_back(view.needs.still
-                                ? framePanel(scene)
-                                : Panel{"servers", {live}, drawScene(scene, addServersPanel)});
+    Panel servers{"servers", {live}, drawScene(scene, addServersPanel)};
+    if (rows <= 3) servers.placements.push_back({Dock::center, {640, 104}, live.preferred, true});
+    result.panels.push_back(view.needs.still ? framePanel(scene) : servers);
     addStripPanels(result.panels, scene, moment);
     if (view.needs.still) result.heading = text::count(world.asked, "request");
     if (!view.needs.still && scene->size() > maxServerRows)
@@ -86,6 +86,7 @@ Diagram setUpDiagram(const Moment& moment, const ViewState& view) {
     Diagram result = diagram(moment, {});
     result.panels.resize(1);
     result.panels[0].kind = PanelKind::optional;
+    result.panels[0].placements.resize(1);
     result.panels[0].placements[0].preferred = {520, 320};
     result.panels.push_back(setUpPanel(moment.after->as<core::World>(), view));
     return result;

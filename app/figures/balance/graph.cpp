@@ -58,6 +58,7 @@ constexpr GraphProportions stillGraph{.hubRadius = {.least = 13},
 void reserveLatencyBars(Layout& layout, const Scene& scene) {
     constexpr double gap = 24;
     constexpr Size bars{170, 160};
+    constexpr double lowBarsWidth = 120;
     constexpr double minWidthBesideBars = 720;
     constexpr Size heading{80, 34};
     constexpr double stripHeight = 110;
@@ -65,7 +66,10 @@ void reserveLatencyBars(Layout& layout, const Scene& scene) {
     Rect& area = layout.area;
     const double rows = std::max(3.0, static_cast<double>(scene.size()));
     if (!scene.after.settings.service) return;
-    if (area.width >= minWidthBesideBars) {
+    if (area.height < bars.height) {
+        layout.latencyBars = {area.right() - lowBarsWidth, area.y, lowBarsWidth, area.height};
+        area.width -= lowBarsWidth + gap / 2;
+    } else if (area.width >= minWidthBesideBars) {
         layout.latencyBars = around({area.right() - bars.width / 2 - 8, area.center().y}, bars);
         area.width -= bars.width + gap;
     } else if (area.height - stripHeight >= minPitchAboveStrip * rows) {

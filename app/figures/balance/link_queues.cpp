@@ -16,7 +16,6 @@ namespace lockstep::figures::balance {
 namespace {
 
 constexpr double minPitchForSlider = 84;
-constexpr double minPitchForLabel = 54;
 constexpr double minStackedCard = 34;  // a lower card has its name and its note on one line
 
 // The requests per second that a server gets in the long run, if the settings alone decide that.
@@ -56,8 +55,13 @@ std::string recentShare(const Scene& scene, ServerId id) {
     return fmt::format("{:.0f}%", 100 * count / static_cast<double>(window));
 }
 
+// Among more servers, larger requests matter more than labels.
+bool hasLinkLabels(const Scene& scene, const Layout& layout) {
+    return layout.pitch.height >= (scene.size() <= 3 ? 34 : 54);
+}
+
 double labelRise(const Layout& layout) {
-    return layout.pitch.height >= minPitchForSlider ? 13 : 11;
+    return layout.pitch.height >= minPitchForSlider ? 13 : layout.pitch.height >= 44 ? 11 : 7;
 }
 
 // Above the queue: an overload, or else the server's share, or else its spare capacity.
@@ -159,7 +163,7 @@ void layOutQueueCells(Layout& layout, const Scene& scene, bool isNarrow) {
     const double room = right - layout.servers.x - pileWidth;
     const double rows = isNarrow && pitch >= minPitchForSlider ? 2 : 1;
     const auto columnsOf = [&](Size cell) { return std::max(1.0, std::floor(room / cell.width)); };
-    const double share = pitch >= minPitchForLabel ? 0.44 : 0.8;
+    const double share = hasLinkLabels(scene, layout) ? 0.44 : 0.8;
     const double side = std::clamp(std::floor(share * pitch), dot, 24.0);
     layout.cell = isNarrow ? Size{dot, dot} : Size{side, side};
     if (!hasAutomaticTraffic(scene.after.settings)) {
@@ -201,7 +205,7 @@ void addQueueNotes(Figure& figure, const Scene& scene, const Layout& layout, Ser
         bar.x = layout.queue.right() - bar.width;
         mark.add("bar", Box{bar, 3}, filled(Ink::follower)).reveals = "active.SERVER";
     }
-    const bool hasLabel = layout.pitch.height >= minPitchForLabel;
+    const bool hasLabel = hasLinkLabels(scene, layout);
     if (hasLabel && hasAutomaticTraffic(scene.after.settings)) {
         addLinkLabel(mark, scene, layout, id);
     } else if (hasLabel && scene.shows("shares")) {

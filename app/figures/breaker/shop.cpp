@@ -17,6 +17,7 @@ namespace lockstep::figures::breaker {
 namespace {
 
 constexpr std::int64_t maxDrawnFailures = 5;
+constexpr double minShopHeight = 140;  // with labels above and below it
 
 // What the dependency would do with a call now, even if the breaker has not sent it one lately.
 std::pair<const char*, NodeLook> shopHealthOf(const Scene& scene) {
@@ -97,7 +98,9 @@ private:
         Mark& mark = addMark(figure_, "shoppers", Role::node, Layer::nodes, at_.shoppers.center,
                              "Shoppers" + revealing("calls", ": " + status) + '.');
         addNodeBody(mark, {side, side}, {ink});
-        mark.label("name", "Shoppers", {}, textSize_, Weight::bold, Ink::text);
+        const double fitting = (side - 8) / textWidth("Shoppers", 1, Weight::bold);
+        mark.label("name", "Shoppers", {}, std::clamp(fitting, size::small, textSize_),
+                   Weight::bold, Ink::text);
         const double left = leftOfLabel(textWidth(status, textSize_, Weight::semibold));
         mark.label("status", status, {left - mark.place.x, at_.rowOffset}, textSize_,
                    Weight::semibold, ink, Anchor::start);
@@ -111,7 +114,8 @@ private:
             if (log[i].kind == Kind::checkoutFailed && scene_.isPending(i)) --failed;
         const std::string number = std::to_string(failed);
         const std::string unit = failed == 1 ? "failed checkout" : "failed checkouts";
-        const double large = at_.sized(size::heading, 26);
+        const double large =
+            at_.area.height < minShopHeight ? size::heading : at_.sized(size::heading, 26);
         const double width = textWidth(number, large, Weight::bold) + 5;
         const double left = leftOfLabel(width + textWidth(unit, textSize_ - 1, Weight::medium));
         Mark& mark =
@@ -367,15 +371,18 @@ ShopLayout::ShopLayout(const Scene& scene, const Rect& whole)
       roominess(std::clamp((area.width - 322) / 720, 0.0, 1.0)),
       wireY(area.center().y) {
     // On a narrow stage, the labels of the circles reach above and below the shop.
-    const bool hasSideRoom = roominess > 0.85;
+    const bool isLow = area.height < minShopHeight;
+    const bool hasSideRoom = roominess > 0.85 || isLow;
+    const double labelRoom = isLow ? 19 : 24;
     const double height = hasSideRoom ? area.height - 4 : std::min(area.height - 46, 124.0);
-    const double radius = std::min(sized(29, 46), area.height / 2 - 24);
-    const double hostRadius = std::min(sized(30, 56), area.height / 2 - 24);
-    rowOffset = (hasSideRoom ? hostRadius : std::max(hostRadius, height / 2)) + 13;
+    const double radius = std::min(sized(29, 46), area.height / 2 - labelRoom);
+    const double hostRadius = std::min(sized(30, 56), area.height / 2 - labelRoom);
+    rowOffset = (hasSideRoom ? hostRadius : std::max(hostRadius, height / 2)) + labelRoom -
+                (isLow ? 8 : 11);
     shoppers = {{area.x + radius + sized(1, 26), wireY}, radius};
     host = {{area.right() - hostRadius - sized(1, 26), wireY}, hostRadius};
     const double padding = sized(4, 12);
-    const double left = shoppers.center.x + radius + sized(14, 70);
+    const double left = shoppers.center.x + radius + sized(14, 70) + (isLow ? 18 : 0);
     pool = {left + padding, wireY - 20, sized(51, 198), 40};
     const double gap = std::min(92.0, sized(10, 150));
     gate = {pool.right() + gap, wireY - height / 2 + sized(4, 8), sized(82, 214),
@@ -396,7 +403,11 @@ Panel shopPanel(const Scene& scene) {
         addRunControls(figure, scene, *scene.view.controls);
         addShopControls(scene, *scene.view.controls);
     };
-    return {"graph", {{Dock::center, {374, 144}, {1000, 160}}}, draw};
+    constexpr Size preferred{1000, 160};
+    return {"graph",
+            {{Dock::center, {374, minShopHeight + 4}, preferred},
+             {Dock::center, {640, 104}, preferred, true}},
+            draw};
 }
 
 }  // namespace lockstep::figures::breaker

@@ -133,7 +133,9 @@ NodeGraph heartbeatGraph(const World& world, const Rect& area, bool isFrame) {
 NodeGraph swimGraph(const World& world, const Rect& area, bool isFrame) {
     constexpr double width = 112;
     const bool isCrowded = world.cluster.size() > maxRoomyMembers;
-    const double radius = (isCrowded ? 18 : std::clamp(area.height / 12, 27.0, 36.0)) + timerGap;
+    const bool isLow = world.cluster.size() > 4 && !isFrame && area.height < 324;  // for a ring
+    const double radius =
+        (isCrowded ? 18 : std::clamp(area.height / 12, 27.0, 36.0) - (isLow ? 4 : 0)) + timerGap;
     NodeGraph graph = graphOf(world, area, radius);
     graph.isFrame = isFrame;
     graph.countedNoun = "member";

@@ -74,11 +74,12 @@ Point innerEdge(const NodeGraph::Node& node, double x, double beyond) {
     return {x, node.center.y + (node.tier == 0 ? 1 : -1) * (node.plate.bottom() + beyond)};
 }
 
-// Each bracket of a live graph has a level of its own, as far as the gap between the rows allows.
+// Each bracket of a live graph has a level of its own. A small gap between the rows crowds them.
 double bracketDepth(const NodeGraph& graph, std::size_t a, std::size_t b) {
     constexpr std::size_t nestedSpans = 3;
     constexpr double margin = 8;
     constexpr double nestedPitch = 9;
+    constexpr double leastPitch = 3;
     const double depth = margin + nestedPitch * static_cast<double>(std::min(b - a, nestedSpans));
     // Neighboring brackets that each skip a card overlap, so they alternate.
     if (!graph.isFrame && b - a == 2 && a % 2 == 1) return depth + nestedPitch / 2;
@@ -98,7 +99,8 @@ double bracketDepth(const NodeGraph& graph, std::size_t a, std::size_t b) {
             if (std::pair(j - i, i) < std::pair(b - a, a)) ++level;
         }
     }
-    return depth + level * std::clamp((gap - depth) / std::max(1.0, levels), 0.0, nestedPitch);
+    return depth +
+           level * std::clamp((gap - depth) / std::max(1.0, levels), leastPitch, nestedPitch);
 }
 
 // A link within a row is a bracket, which encloses those of the cards in between.

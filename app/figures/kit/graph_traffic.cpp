@@ -131,18 +131,23 @@ void customizeShape(Mark& mark, const GraphMessage& message) {
 
 std::string omittedText(std::size_t count) { return text::count(count, "more message"); }
 
-std::optional<Point> placeOfCount(const NodeGraph& graph, std::size_t count,
-                                  const KeepClear& clear) {
+// In a tight spot, it is only the number. Nothing if even that finds no free place.
+std::optional<Label> placedCount(const NodeGraph& graph, std::size_t count,
+                                 const KeepClear& clear) {
     constexpr int steps = 16;
-    LabelWish wish = labelFor({}, omittedText(count)).wish;
-    wish.anchors = {graph.area.corner()};
-    for (int row = steps; row > 0; --row)
-        for (int column = steps; column > 0; --column)
-            wish.spots.push_back(
-                {graph.area.width * column / steps, graph.area.height * row / steps});
-    const auto spot = placeLabels({wish}, clear).front();
-    if (!spot) return std::nullopt;
-    return graph.area.corner() + spot->first;
+    for (const std::string& text : {omittedText(count), '+' + std::to_string(count)}) {
+        Label label = labelFor({}, text);
+        label.wish.anchors = {graph.area.corner()};
+        for (int row = steps; row > 0; --row)
+            for (int column = steps; column > 0; --column)
+                label.wish.spots.push_back(
+                    {graph.area.width * column / steps, graph.area.height * row / steps});
+        if (const auto spot = placeLabels({label.wish}, clear).front()) {
+            label.mark.place = graph.area.corner() + spot->first;
+            return label;
+        }
+    }
+    return std::nullopt;
 }
 
 // Heads may touch at their rims.
@@ -242,7 +247,7 @@ private:
     void countOmitted(const std::vector<Traveler>& travelers) {
         if (traffic_.omitted == 0) return;
         KeepClear clear = withRoutes(travelers);
-        if (!placeOfCount(graph_, traffic_.omitted, clear)) clear = clear_;
+        if (!placedCount(graph_, traffic_.omitted, clear)) clear = clear_;
         addOmittedMessages(figure_, graph_, traffic_.omitted, clear);
         clear_.rects.push_back(grown(clear.rects.back(), 1));
     }
@@ -273,7 +278,7 @@ private:
             static_cast<std::size_t>(std::count_if(travelers.begin(), travelers.end(), isCovered));
         if (covered == 0) return travelers;
         auto traveler = travelers.begin();
-        if (!placeOfCount(graph_, traffic_.omitted + covered, withRoutes(travelers))) {
+        if (!placedCount(graph_, traffic_.omitted + covered, withRoutes(travelers))) {
             // Without its chip, such a message covers less.
             for (GraphMessage& message : traffic_.messages)
                 if (message.state == MessageState::inFlight && (traveler++)->isCovered)
@@ -406,13 +411,13 @@ Label labelOfMessage(const GraphMessage& message, const Phrase& text, Point alon
 
 void addOmittedMessages(Figure& figure, const NodeGraph& graph, std::size_t omitted,
                         KeepClear& clear) {
-    const std::string count = omittedText(omitted);
-    Label label = labelFor({}, count);
-    label.mark.id = {"omitted", "messages", omitted};
-    label.mark.description = count + " in flight.";
     // Unlike other labels, the count is shown even if it has to cover something.
-    const Point corner{label.wish.size.width / 2, label.wish.size.height / 2};
-    label.mark.place = placeOfCount(graph, omitted, clear).value_or(graph.area.corner() + corner);
+    Label label = labelFor({}, omittedText(omitted));
+    label.mark.place =
+        graph.area.corner() + Point{label.wish.size.width, label.wish.size.height} * 0.5;
+    label = placedCount(graph, omitted, clear).value_or(label);
+    label.mark.id = {"omitted", "messages", omitted};
+    label.mark.description = omittedText(omitted) + " in flight.";
     clear.rects.push_back(around(label.mark.place, label.wish.size));
     figure.marks.push_back(std::move(label.mark));
 }

@@ -231,6 +231,12 @@ void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear
     }
     auto spots = placeLabels(wishes, clear);
     const auto nearSpots = spots;
+    const auto travels = [](const LabelWish& wish) {
+        return wish.anchors.front() != wish.anchors.back();
+    };
+    std::vector<bool> wantedToTravel;
+    for (const Label& label : labels)
+        wantedToTravel.push_back(label.flies && travels(label.wish));
     if (rules.tether > 0 && wanted <= std::min(mostTethered, rules.most))
         placeFurtherOff(labels, std::move(wishes), clear, spots);
     const auto lowest = static_cast<std::ptrdiff_t>(figure.marks.size());
@@ -244,7 +250,7 @@ void addLabels(Figure& figure, std::vector<Label> labels, const KeepClear& clear
                 Flight{mark.place, wish.anchors.back() + spots[i]->last, figure.time, rules.until};
             if (rules.tether > 0 && spots[i]->first == spots[i]->last)
                 addTether(mark, wish.size, spots[i]->first, rules.tether);
-            if (nearSpots[i] != spots[i] && wish.anchors.front() == wish.anchors.back())
+            if ((nearSpots[i] != spots[i] || wantedToTravel[i]) && !travels(wish))
                 extendTrail(figure, mark.of);
         }
         // A long tether passes below the other labels.

@@ -159,16 +159,19 @@ private:
             const double most = !showsLogs ? 0 : graph_.nodes.size() > 5 ? 76 : room;
             if (room > most) continue;
             logRoom_ = room;
-            for (radius_ = largest; radius_ >= largeServerRadius; --radius_)
-                if (tryLargeRing(area)) return true;
+            // On a low stage, the tallies go above or below their servers instead of beside them.
+            for (const double tallyRoom : {108.0, 40.0}) {
+                for (radius_ = largest; radius_ >= largeServerRadius; --radius_)
+                    if (tryLargeRing(area, tallyRoom)) return true;
+                if (room == 0) break;
+            }
         }
         return false;
     }
 
-    bool tryLargeRing(const Rect& area) {
+    bool tryLargeRing(const Rect& area, double tallyRoom) {
         constexpr double maxAspect = 1.45;
         constexpr double minAspect = 0.85;
-        constexpr double tallyRoom = 108;
         constexpr double haloRoom = 5;
         const double rim = radius_ + rimGap;
         const Rect chips = around({0, radius_ + serverChipHeight / 2 - chipRimOverlap},

@@ -4,6 +4,7 @@ add_library(lockstep_figures_paxos STATIC
     ballots.cpp
     board.cpp
     board_layout.cpp
+    board_links.cpp
     board_traffic.cpp
     board_trips.cpp
     cluster.cpp

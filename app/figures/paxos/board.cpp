@@ -331,7 +331,7 @@ private:
         const double room = layout_.pitch() - 6;
         const Rect cell = layout_.cell(index, 0);
         Mark& mark = addMark(figure_, idOf("verdict", column), Role::note,
-                             {cell.center().x, layout_.grid.bottom() + 18});
+                             {cell.center().x, layout_.grid.bottom() + 20});
         mark.reveals = chosenFact;
         mark.add("answer-area", Box{around({}, {cell.width, 26}), 6}, filled(Ink::ground))
             .style.opacity = 0;

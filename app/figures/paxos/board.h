@@ -2,6 +2,8 @@
 // The panel `board`. Servers keep their places, and the columns share the width between them.
 #pragma once
 
+#include <set>
+
 #include "figures/paxos/scene.h"
 #include "paxos/board.h"
 
@@ -39,12 +41,17 @@ struct BoardLayout {
     Point acceptor(std::size_t number) const;
     Point learner(std::size_t number) const;
     Rect cell(std::size_t column, std::size_t row) const;
-    double cellHeight() const { return std::max(0.6 * rowPitch, std::min(0.7 * rowPitch, 24.0)); }
+    // Where it can, a row leaves a message's height between its cells and the next row's.
+    double cellHeight() const {
+        return std::max(std::min(0.6 * rowPitch, rowPitch - 19), std::min(0.7 * rowPitch, 20.0));
+    }
     // The height at which Prepare and Promise travel along a row, below its cells.
     double track(std::size_t row) const;
     double pitch() const { return grid.width / static_cast<double>(columns); }
     // Where a proposer's link turns down into the lane on the right of a column.
     Point laneTop(std::size_t number, std::size_t column) const;
+    Path lanePath(std::size_t number, std::size_t column, std::size_t row) const;
+    Flight wayToLearner(std::size_t row, std::size_t number) const;
 
     std::size_t columns, proposers, learners;
     Rect area;
@@ -66,6 +73,10 @@ struct BoardScene {
     }
 };
 
+using ServerPairs = std::set<std::pair<ServerId, ServerId>>;  // the lower id first
+// `busy` has the links that carry a message.
+void addBoardLinks(Figure& figure, const BoardScene& scene, const NodeGraph& servers,
+                   const ServerPairs& busy);
 // Adds the links, the partition and the messages, once everything else is drawn.
 void addBoardTraffic(Figure& figure, const BoardScene& scene);
 

@@ -86,4 +86,24 @@ Point BoardLayout::laneTop(std::size_t number, std::size_t column) const {
     return {x, from.y + proposerRadius + 2 + share * (linkBandHeight - 2)};
 }
 
+Path BoardLayout::lanePath(std::size_t number, std::size_t column, std::size_t row) const {
+    const Point center = proposer(number);
+    const Point top = laneTop(number, column);
+    const Rect end = cell(column, row);
+    Path path;
+    if (top.y == center.y) {
+        path.moveTo(center + Point{0.9 * proposerRadius, 0});
+    } else {
+        path.moveTo(center + Point{0, proposerRadius}).lineTo({center.x, top.y});
+    }
+    path.lineTo(top).lineTo({top.x, end.center().y}).lineTo({end.right(), end.center().y});
+    return path;
+}
+
+Flight BoardLayout::wayToLearner(std::size_t row, std::size_t number) const {
+    const Point from{grid.right(), acceptor(row).y};
+    const Point center = learner(number);
+    return {from, center - unit(center - from) * learnerRadius};
+}
+
 }  // namespace lockstep::figures::paxos

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The board's links and messages. A request runs from its proposer down the lane beside its column.
+// The board's messages. A request runs from its proposer down the lane beside its column.
 // Then Prepare sweeps left along a row, and Accept enters its cell. Replies return the same way.
-#include <iterator>
 #include <map>
-#include <set>
 
 #include "drawing/bounds.h"
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
-#include "figures/kit/partition_line.h"
 #include "figures/paxos/board.h"
 #include "figures/paxos/board_trips.h"
 
@@ -39,8 +36,7 @@ public:
           world_(scene.world),
           board_(scene.board),
           layout_(scene.layout),
-          servers_(graphOf(world_, {}, 0)),
-          pointed_(pointedItems(scene.view)) {}
+          servers_(graphOf(world_, {}, 0)) {}
 
     void draw() {
         GraphTraffic traffic = liveTrafficOf(
@@ -52,18 +48,7 @@ public:
         for (GraphMessage& message : traffic.messages)
             if (!route(message)) others.push_back(std::move(message));
         traffic.messages = std::move(others);
-        for (const protocol::Acceptor& acceptor : world_.acceptors) {
-            for (const protocol::Proposer& proposer : world_.proposers)
-                addLane(proposer, acceptor);
-            for (const protocol::Learner& learner : world_.learners) {
-                const Flight way = wayToLearner(acceptor.number, learner.number);
-                addLink(acceptor.server, learner.server, segment(way.from, way.to), {},
-                        between(way.from, way.to, 0.3));
-            }
-        }
-        // Lanes overlap, and those with votes belong on top.
-        std::ranges::move(voteLinks_, std::back_inserter(figure_.marks));
-        if (world_.cluster.partitioned) addSides();
+        addBoardLinks(figure_, scene_, servers_, busy_);
         lanes_.area = layout_.area;
         lanes_.maxHeadStart = 0;
         lanes_.linkEnds = [&](std::size_t a, std::size_t b) { return ways_.at({a, b}); };
@@ -129,12 +114,6 @@ private:
             message.from < message.to ? way : Flight{way.to, way.from};
     }
 
-    Flight wayToLearner(std::size_t row, std::size_t learner) const {
-        const Point from{layout_.grid.right(), layout_.acceptor(row).y};
-        const Point center = layout_.learner(learner);
-        return {from, center - unit(center - from) * layout_.learnerRadius};
-    }
-
     // Returns true if the message is in flight on a trip. The graph draws all others.
     bool route(GraphMessage& message) {
         const ServerId from = serverAt(message.from);
@@ -148,7 +127,7 @@ private:
         const protocol::Proposer* proposer = world_.proposerOn(isRequest ? from : to);
         const protocol::Learner* learner = world_.learnerOn(to);
         if (!proposer || (learner && body && std::holds_alternative<protocol::Learn>(*body))) {
-            Flight way = wayToLearner(row, learner->number);
+            Flight way = layout_.wayToLearner(row, learner->number);
             way.from.x += 22;  // clear of the last lane
             connect(message, layout_.acceptor(row), layout_.learner(learner->number), way);
             return false;
@@ -165,7 +144,8 @@ private:
             const ItemId id("lane", proposer->number, column, row);
             if (!findMark(figure_, id.key()))
                 addMark(figure_, id, Role::decoration, Layer::links)
-                    .add("line", lanePath(*proposer, column, row), stroked(Ink::muted, 1));
+                    .add("line", layout_.lanePath(proposer->number, column, row),
+                         stroked(Ink::muted, 1));
         }
         const RowPlace place{proposer->number, row, column, top.x};
         const bool isBlocked =
@@ -219,7 +199,7 @@ private:
 
     Trip requestTrip(GraphMessage message, const protocol::Message& body, const RowPlace& place,
                      bool isBlocked) {
-        const GraphMessage addressed = withAddress(message, place);
+        const GraphMessage addressed = withAddress(message, body, place);
         const Point corner{place.lane, layout_.acceptor(place.row).y};
         Flight inRow{corner, corner + Point{0, 6}};
         if (const auto* accept = std::get_if<protocol::Accept>(&body); accept && !isBlocked) {
@@ -245,7 +225,8 @@ private:
     }
 
     // While the requests of a broadcast wait at their proposer, only their text tells them apart.
-    GraphMessage withAddress(GraphMessage message, const RowPlace& place) const {
+    GraphMessage withAddress(GraphMessage message, const protocol::Message& body,
+                             const RowPlace& place) const {
         const std::string receiver = roleLabel(world_, world_.acceptors[place.row]);
         if (textWidth(receiver, size::small, Weight::bold) > maxNameWidth / 2) return message;
         const Point center = layout_.proposer(place.proposer);
@@ -253,7 +234,8 @@ private:
         const double room = isBeside ? 2 * (place.lane - center.x) - 1.4 * layout_.proposerRadius
                                      : layout_.grid.width / 3;
         std::string value = std::exchange(message.chip.text, "To " + receiver);
-        if (value.ends_with("…")) value.clear();
+        const auto* accept = std::get_if<protocol::Accept>(&body);
+        if (accept && value != valueWords(world_, accept->proposal.value)) value.clear();  // elided
         if (!message.chip.ink) message.chip.ink = Ink::follower;
         const std::string name = message.label.text + (value.empty() ? "" : ' ' + value);
         nameOnChip(message, {message.chip.text + ": " + name}, room);
@@ -351,99 +333,6 @@ private:
                 {bounces ? std::min(outside - cell.width / 5, start - 16) : center.x, center.y}};
     }
 
-    Path lanePath(const protocol::Proposer& proposer, std::size_t column, std::size_t row) const {
-        const Point center = layout_.proposer(proposer.number);
-        const Point top = layout_.laneTop(proposer.number, column);
-        const Rect cell = layout_.cell(column, row);
-        Path path;
-        if (top.y == center.y) {
-            path.moveTo(center + Point{0.9 * layout_.proposerRadius, 0});
-        } else {
-            path.moveTo(center + Point{0, layout_.proposerRadius}).lineTo({center.x, top.y});
-        }
-        path.lineTo(top).lineTo({top.x, cell.center().y}).lineTo({cell.right(), cell.center().y});
-        return path;
-    }
-
-    // The link has the value's color if it has brought a vote, and is gray for a promise.
-    void addLane(const protocol::Proposer& proposer, const protocol::Acceptor& acceptor) {
-        const std::size_t column = board_.columnOf(proposer);
-        const BoardColumn& own = board_.columns[column];
-        const BoardCell& cell = own.cells[acceptor.number];
-        // Once links have to cross, only the highest ballot keeps them after its messages arrive.
-        const bool staysVisible =
-            board_.columns.size() <= world_.proposers.size() || &own == &board_.columns.back();
-        Ink ink;
-        if (staysVisible && own.votes == 0 && proposer.promises.contains(acceptor.server))
-            ink = Ink::muted;
-        if (staysVisible && cell.state == BoardCell::State::vote && !own.isMerged)
-            ink = chipOf(world_, cell.value, {}).ink;
-        const Point corner{layout_.laneTop(proposer.number, column).x,
-                           layout_.acceptor(acceptor.number).y};
-        const Point edge{layout_.cell(column, acceptor.number).right(), corner.y};
-        addLink(proposer.server, acceptor.server, lanePath(proposer, column, acceptor.number), ink,
-                between(corner, edge, 0.5));
-    }
-
-    // An idle link is invisible until the user points at it or at one of its servers.
-    void addLink(ServerId a, ServerId b, Path path, Ink ink, Point sign) {
-        const std::string& first = world_.setup->name(a);
-        const std::string& second = world_.setup->name(b);
-        const ItemId link = ItemId::link(first, second);
-        const bool isPointedAt = std::ranges::any_of(pointed_, [&](const ItemId& id) {
-            return id == link || id == ItemId("server", first) || id == ItemId("server", second);
-        });
-        const bool isCut = servers_.isCut(a.index, b.index) || servers_.isCut(b.index, a.index);
-        const bool isSeparated = servers_.isSeparated(a.index, b.index);
-        const bool isShown =
-            ink || isPointedAt || isCut || isSeparated || busy_.contains(std::minmax(a, b));
-        // With shared servers, several lanes can stand for one link, or for none.
-        const bool isOwn = a != b && linked_.emplace(std::minmax(a, b)).second;
-        Mark& mark =
-            (ink && ink != Ink::muted ? voteLinks_ : figure_.marks)
-                .emplace_back(markAt(isOwn ? link : ItemId("lane", ++extraLanes_),
-                                     isOwn ? Role::link : Role::decoration, Layer::links, {},
-                                     isOwn ? describeLink(servers_, a.index, b.index) : ""));
-        Part& line = mark.add("line", path, stroked(ink ? ink : Ink::muted, ink ? 1.8 : 1));
-        line.style.opacity = isShown ? 1 : 0;
-        if (ink) {
-            const std::string_view fact =
-                ink == Ink::muted ? countFact(Reply::promise) : acceptedFact;
-            line.reveals = fact;
-            Part& idle = mark.add("idle-line", std::move(path), stroked(Ink::muted, 1));
-            idle.standsInFor = fact;
-            idle.style.opacity = 0;
-        }
-        if (isCut) {
-            mark.add("cut-disc", Circle{sign, 7}, filled(Ink::no)).role = PartRole::cutSign;
-            mark.add("cut", crossGlyph(sign, 7), stroked(Ink::no.on(), 1.6)).role =
-                PartRole::cutSign;
-        }
-        if (!isSeparated) return;
-        const double step = std::min(6.0, layout_.rowPitch / 6);
-        border_.moveTo(sign + Point{0, -2 * step});
-        for (int i = 0; i < 4; ++i)
-            border_.lineTo(sign + Point{i % 2 == 0 ? 3.5 : -3.5, (i - 1.5) * step});
-        border_.lineTo(sign + Point{0, 2 * step});
-    }
-
-    // The sides are interleaved, so the partition cuts each link, and each server gets a letter.
-    void addSides() {
-        addMark(figure_, {"partition", 1}, Role::decoration, Layer::links)
-            .add("line", std::move(border_), stroked(Ink::no, 2));
-        std::vector<SideMember> members;
-        std::vector<Point> corners;
-        for (const NodeGraph::Node& node : servers_.nodes) {
-            const Mark& mark = *findMark(figure_, ItemId("server", node.name).key());
-            const double reach = std::max(17.0, 0.45 * boundsOf(*mark.find("body")).height);
-            members.push_back({node.label, node.machine.group, mark.place});
-            corners.push_back(mark.place + Point{-reach, reach / 2});
-        }
-        const std::vector<std::size_t> sides = addSideMarks(figure_, members);
-        for (std::size_t i = 0; i < sides.size(); ++i)
-            addSideLetter(figure_, servers_.nodes[i], sides[i], corners[i]);
-    }
-
     // A label may lie on an empty cell.
     KeepClear obstacles() const {
         KeepClear clear{layout_.area, {}, {}};
@@ -459,16 +348,11 @@ private:
     const Board& board_;
     const BoardLayout& layout_;
     const NodeGraph servers_;
-    const std::vector<ItemId> pointed_;
     NodeGraph lanes_{};
     std::map<std::pair<std::size_t, std::size_t>, Flight> ways_;  // by their ends in `lanes_`
     std::map<MessageId, protocol::Message> bodies_;
-    std::set<std::pair<ServerId, ServerId>> busy_;
-    std::set<std::pair<ServerId, ServerId>> linked_;
-    std::vector<Mark> voteLinks_;
+    ServerPairs busy_;
     std::vector<Trip> trips_;
-    int extraLanes_ = 0;
-    Path border_;
 };
 
 }  // namespace

@@ -393,7 +393,7 @@ private:
         const bool isBlank = scene_.view.needs.blanks;
         const std::string name = elided(scene_.label(key), 131, size::small);
         const double nameEnd = textWidth(name, size::small) + ownerArrow;
-        const bool isStacked = !hasOwners_ && 17 * (scene_.sizes.keys + 2) < clear.bounds.height;
+        const bool isStacked = !hasOwners_ && stackedOwnersHeight(scene_) <= clear.bounds.height;
         const bool hasAnswer = hasOwners_ || isStacked;
         const double blank = ownerWidth(scene_.sizes);
         const Point answer = isStacked ? Point{0, 7} : Point{nameEnd, 0};
@@ -456,10 +456,7 @@ private:
 
 Panel circlePanel(const Scene& scene) {
     const auto sizeFor = [&](double radius, bool hasOwners) {
-        const double labels = scene.sizes.keys <= maxNamedKeys ? scene.sizes.keys : 0;
-        return Size{2 * (radius + sideWidth(scene, hasOwners)),
-                    std::max(2 * (radius + (scene.view.needs.still ? frameMargin(scene) : 28)),
-                             scene.view.needs.still ? 12 * labels : 0)};
+        return Size{2 * (radius + sideWidth(scene, hasOwners)), circleHeight(scene, radius)};
     };
     Panel panel{
         "ring",

@@ -31,6 +31,16 @@ double ownerWidth(const Sizes& sizes) { return std::max(sizes.serverName, 16.0) 
 
 double frameMargin(const Scene& scene) { return scene.sizes.lookups > 0 ? 38 : 29; }
 
+double stackedOwnersHeight(const Scene& scene) { return 17 * (scene.sizes.keys + 2) + 1; }
+
+double circleHeight(const Scene& scene, double radius) {
+    if (!scene.view.needs.still) return 2 * (radius + 28);
+    const double labels =
+        scene.view.needs.blanks ? stackedOwnersHeight(scene) : 12 * scene.sizes.keys;
+    return std::max(2 * (radius + frameMargin(scene)),
+                    scene.sizes.keys <= maxNamedKeys ? labels : 0);
+}
+
 double sideWidth(const Scene& scene, bool hasOwners) {
     const Sizes& sizes = scene.sizes;
     double width = pointLabelWidth(scene);

@@ -19,4 +19,9 @@ double frameMargin(const Scene& scene);
 // On each side of the ring.
 double sideWidth(const Scene& scene, bool hasOwners);
 
+// From this height on, a frame can put each key's owner below its name.
+double stackedOwnersHeight(const Scene& scene);
+// With the labels. A worksheet always has room for its blanks.
+double circleHeight(const Scene& scene, double radius);
+
 }  // namespace lockstep::figures::ring

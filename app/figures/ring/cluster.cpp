@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "drawing/bounds.h"
+#include "figures/cue_space.h"
 #include "figures/header_edits.h"
 #include "figures/kit/slider.h"
 #include "figures/ring/scene.h"
@@ -283,13 +284,16 @@ void drawCluster(Figure& figure, const Scene& scene, const Rect& area) {
 }
 
 // The callout has space above the bins, so it needs only the gutter beside the ring.
-Rect withLeftGutterOnly(const Rect& area, double figureWidth) {
+Rect withLeftGutterOnly(const Rect& area, Size figure) {
     constexpr double margin = 12;
     constexpr double minGutter = 100;
-    const double gutter = figureWidth - margin - area.right();
+    // On a slide, the space in the ring's corners counts as part of it.
+    if (constexpr double x = 146; isLowStage(figure) && area.x > x)
+        return {x, area.y, figure.width - margin - x, area.height};
+    const double gutter = figure.width - margin - area.right();
     if (gutter < minGutter) return area;
     const double x = std::max(area.x, gutter + margin);
-    return {x, area.y, figureWidth - margin - x, area.height};
+    return {x, area.y, figure.width - margin - x, area.height};
 }
 
 }  // namespace
@@ -336,7 +340,7 @@ Panel clusterPanel(const Scene& scene) {
             .draw = draw,
             .kind = PanelKind::extra,
             .drawAlone = [draw](Figure& figure, const Rect& area) {
-                draw(figure, withLeftGutterOnly(area, figure.size.width));
+                draw(figure, withLeftGutterOnly(area, figure.size));
             }};
 }
 

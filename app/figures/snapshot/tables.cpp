@@ -89,7 +89,7 @@ Table globalStatesTable(const bank::World& world, bool isBlank) {
     constexpr std::size_t maxStates = 8;
     const auto& states = world.snapshot.states;
     Table table{"ACTUAL STATES DURING THE SNAPSHOT"};
-    table.minRows = 5;
+    table.minRows = 6;
     table.minCellWidth = 40;
     table.prompts = {"Matching state:"};
     // A long list shows its end, or the states that lead up to the match.

@@ -6,6 +6,7 @@
 
 #include "drawing/bounds.h"
 #include "figures/header_edits.h"
+#include "figures/notation.h"
 #include "figures/sheet.h"
 #include "session/diagram/action_form.h"
 #include "session/diagram/diagram_drag.h"
@@ -286,13 +287,14 @@ void DiagramController::click(const std::string& item, std::optional<drawing::Po
         if (hasMenu(*scene, mark)) openMenu(item, at);
         return;
     }
-    const drawing::Point point = scene->toPanel(at.value_or(boundsOf(mark).center()));
+    const figures::Response response =
+        control.click(scene->toPanel(at.value_or(boundsOf(mark).center())));
     // On a slide, only a button may change the run with one click.
-    if (at && !control.isButton && takesBackgroundClick && !control.click(point).edit.isEmpty() &&
+    if (at && !control.isButton && takesBackgroundClick && !response.edit.isEmpty() &&
         takesBackgroundClick(true))
         return;
     beginInteraction();
-    respondAt(control.click(point), mark.id.key(), formAnchor(mark, at, state_->time()));
+    respondAt(response, mark.id.key(), formAnchor(mark, at, state_->time()));
 }
 
 void DiagramController::openMenu(const std::string& item, std::optional<drawing::Point> at,
@@ -377,7 +379,10 @@ void DiagramController::respondAt(const figures::Response& response, const std::
     if (!response.course.empty()) courseRequested.notify(response.course);
     if (!error.empty() || !response.form || state.proposedRestart) return closeForm();
     beginInteraction();
-    state.form = OpenForm{*response.form, anchor, {}, ++state.formCount, item};
+    figures::Form form = *response.form;
+    if (state.built)
+        form = inNotationOf(state.scene()->figure, form, simulation_.run.timeline().moment());
+    state.form = OpenForm{std::move(form), anchor, {}, ++state.formCount, item};
     state.placeForm();
     state.changedField = 0;
     formChanged.notify();
@@ -435,15 +440,8 @@ void DiagramController::submitAndMove(int direction) {
         return;
     }
     const ScenePointer scene = state_->scene();
-    const std::vector<drawing::Mark>& marks = scene->figure.marks;
-    const drawing::Mark* current = findMark(scene->figure, item);
-    for (std::size_t i = 1; current && i < marks.size(); ++i) {
-        const auto start = static_cast<std::size_t>(current - marks.data());
-        const drawing::Mark& mark =
-            marks[(start + (direction < 0 ? marks.size() - i : i)) % marks.size()];
-        if (auto next = tabFormAt(*scene, mark))
-            return respondAt({{}, std::move(next)}, mark.id.key(), boundsOf(mark));
-    }
+    if (const drawing::Mark* next = nextTabStop(*scene, item, direction))
+        return respondAt({{}, tabFormAt(*scene, *next)}, next->id.key(), boundsOf(*next));
     closeForm();
 }
 

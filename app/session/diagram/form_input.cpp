@@ -105,4 +105,17 @@ std::shared_ptr<const figures::Form> tabFormAt(const DiagramScene& scene,
     return form && form->style == figures::Form::Style::inPlace ? form : nullptr;
 }
 
+const drawing::Mark* nextTabStop(const DiagramScene& scene, const std::string& item,
+                                 int direction) {
+    const std::vector<drawing::Mark>& marks = scene.figure.marks;
+    const drawing::Mark* current = findMark(scene.figure, item);
+    for (std::size_t i = 1; current && i < marks.size(); ++i) {
+        const auto start = static_cast<std::size_t>(current - marks.data());
+        const drawing::Mark& mark =
+            marks[(start + (direction < 0 ? marks.size() - i : i)) % marks.size()];
+        if (tabFormAt(scene, mark)) return &mark;
+    }
+    return nullptr;
+}
+
 }  // namespace lockstep::session

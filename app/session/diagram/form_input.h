@@ -18,5 +18,7 @@ void setPanelField(const figures::Form& panel, std::size_t index, std::string va
 // The in-place form that Tab opens at a mark, or null.
 std::shared_ptr<const figures::Form> tabFormAt(const DiagramScene& scene,
                                                const drawing::Mark& mark);
+// The mark after or before an item that has such a form, or null. The search wraps around.
+const drawing::Mark* nextTabStop(const DiagramScene& scene, const std::string& item, int direction);
 
 }  // namespace lockstep::session

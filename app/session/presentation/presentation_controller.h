@@ -29,6 +29,9 @@ struct PresentationView {
     bool isBlack = false;
 };
 
+// Whether a slide's picture is the run's diagram, which a "what if" can make live.
+bool showsRun(const lesson::View& view);
+
 class PresentationController {
 public:
     PresentationController(Simulation& simulation, Presentation presentation,
@@ -44,7 +47,7 @@ public:
     // Null if there is no such stop.
     const lesson::Stop* stop() const { return stopAt(view_.number); }
     const lesson::Stop* next() const { return stopAt(view_.number + 1); }
-    // In a live run or a "what if", the stage takes the slide's place.
+    // In a live run or a "what if", the simulation has the keys.
     bool isLive() const { return !stop() || view_.isWhatIf || view_.isExploring; }
     std::string describeNext() const;
     // What follows the slide number in the presenter view, such as " · Screen is black".
@@ -114,6 +117,7 @@ private:
     void arrive();
     void endWhatIf();
     lesson::View whatIfView() const;
+    bool hasSteppedPastQuestion() const;
     Cue cueOfPosition() const;
     void advanceRun();
     void rewindRun();

@@ -5,6 +5,10 @@
 
 namespace lockstep::session {
 
+bool showsRun(const lesson::View& view) {
+    return lesson::showsDiagram(view.layout) && !view.work && !view.findings && !view.figure;
+}
+
 PresentationMode PresentationController::mode() const {
     if (!hasStops()) return PresentationMode::liveRun;
     return view_.isWhatIf ? PresentationMode::whatIf : PresentationMode::slide;
@@ -17,23 +21,29 @@ void PresentationController::beginWhatIf() {
     noticeMove();
 }
 
-// The standard panels can show whatever happens next, but a slide's own panels or figure may not.
+// The slide's own panels stay. A sheet, a chart or a composed figure cannot follow the run.
 lesson::View PresentationController::whatIfView() const {
     lesson::View view = stop()->view;
-    view.panels.clear();
+    if (!view_.isExploring && showsRun(view)) return view;
+    if (!showsRun(view)) view.panels.clear();
     view.emphasis = {};
     view.work = nullptr;
     view.findings = nullptr;
     view.figure = nullptr;
-    const lesson::RunPosition here = lesson::positionOf(run_.timeline());
-    // Past the question, a diagram without its counts and verdicts would mislead.
-    if (stop()->run != run_.sharedTimeline() || here.branch != stop()->at.branch ||
-        here.step > stop()->at.step) {
+    if (hasSteppedPastQuestion()) {
         view.isAsking = view.hidesResults = view.hidesInvariants = false;
         view.askedFacts.clear();
         std::erase_if(view.hiddenFacts, [](const auto& fact) { return fact.name != "flaws"; });
     }
     return view;
+}
+
+// Stepping through the lecture's own run shows the outcome on purpose. An experiment must not.
+bool PresentationController::hasSteppedPastQuestion() const {
+    const lesson::RunPosition here = lesson::positionOf(run_.timeline());
+    if (stop()->run != run_.sharedTimeline() || here.branch != stop()->at.branch)
+        return stop()->kind != lesson::Stop::Kind::question;
+    return here.step > stop()->at.step;
 }
 
 void PresentationController::endWhatIf() {

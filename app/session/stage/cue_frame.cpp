@@ -27,6 +27,23 @@ NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time
     return isOnLast ? cueOfNote(notes, *latest).options : NoteOptions();
 }
 
+void prepareForProjector(figures::View& view) {
+    view.state.needs = figures::needsOf(figures::ShownIn::projector);
+    view.minScale = 1;
+}
+
+void RunSpace::reserveIn(figures::View& view, const figures::TopicFigures& topic,
+                         const Timeline& timeline) {
+    if (!panelSizes_) {
+        reserved_ = figures::spaceNeeded(topic, timeline);
+        panelSizes_ = std::make_shared<const figures::PanelSizes>(figures::largestPanelSizes(
+            topic, timeline,
+            {.panels = view.panels, .state = {.reserved = reserved_, .needs = view.state.needs}}));
+    }
+    view.state.reserved.include(reserved_);
+    view.panelSizes = panelSizes_;
+}
+
 void fitDiagram(figures::View& view, const figures::TopicFigures& topic, const Timeline& timeline,
                 const NoteOptions& note, bool hasCallout) {
     view.state.hiddenNotation = note.hidden;
@@ -41,7 +58,7 @@ figures::CueCard cardOf(const Cue& cue, const Setup& setup) {
     constexpr std::size_t maxNamedNodes = 64;
     figures::CueCard card{cue.sentence, cue.subjects, cue.ink};
     card.keepsRunning = (cue.situation && cue.situation->lasts()) || !cue.options.condition.empty();
-    if (cue.options.startsOver) card.heading = "Starting over";
+    card.startsOver = cue.options.startsOver;
     for (std::size_t i = 0; i < std::min(setup.serverCount(), maxNamedNodes); ++i) {
         const ServerId id{static_cast<std::uint16_t>(i)};
         card.nodes.emplace_back(setup.label(id), setup.name(id));

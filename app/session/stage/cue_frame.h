@@ -18,6 +18,20 @@ bool mustStaySilent(const lesson::View& page);
 // The options of the latest note on the current branch. None after the branch's last note.
 NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time time);
 
+// For the stage on a slide, whether it is presented or exported.
+void prepareForProjector(figures::View& view);
+
+// What a run needs as it was first seen, so that nothing moves while it plays.
+class RunSpace {
+public:
+    void reserveIn(figures::View& view, const figures::TopicFigures& topic,
+                   const Timeline& timeline);
+
+private:
+    figures::ReservedSpace reserved_;
+    std::shared_ptr<const figures::PanelSizes> panelSizes_;
+};
+
 // Narrows the view of a whole frame to the diagram's part, and hides the note's notation.
 void fitDiagram(figures::View& view, const figures::TopicFigures& topic, const Timeline& timeline,
                 const NoteOptions& note, bool hasCallout = true);

@@ -71,7 +71,7 @@ void Presenter::noticeRun() {
     placed_.reset();
     whyOpenAt_.reset();
     *lane_ = {};
-    panelSizes_.reset();
+    runSpace_ = {};
     choices_[lessonPage].reset();
     if (simulation_.sandbox.resetsPanels()) std::ranges::fill(choices_, PanelChoice());
     if (simulation_.flow.isOpen() || simulation_.sandbox.resetsPanels()) preferredPanel_.clear();
@@ -111,11 +111,13 @@ void Presenter::showSlide(std::optional<Cue> cue) {
         std::exchange(isOnSlide_, true) && cue.has_value() == slideCue_.has_value() &&
         (!cue || (cue->sentence == slideCue_->sentence && cue->options == slideCue_->options));
     slideCue_ = std::move(cue);
+    keptArea_ = {};
     if (!isSame) changed.notify();
 }
 
-void Presenter::leaveSlide() {
-    if (std::exchange(isOnSlide_, false)) changed.notify();
+void Presenter::leaveSlide(drawing::Size keptArea) {
+    const bool isSameArea = std::exchange(keptArea_, keptArea) == keptArea;
+    if (std::exchange(isOnSlide_, false) || !isSameArea) changed.notify();
 }
 
 // Requires speaks().
@@ -135,19 +137,6 @@ const figures::ReservedSpace& Presenter::spaceOfPage() const {
     return pageSpace_;
 }
 
-// What the run needs as it was opened, so that nothing moves while it plays.
-void Presenter::reserveSpaceOfRun(figures::View& view) const {
-    if (!panelSizes_) {
-        const Timeline& timeline = simulation_.run.timeline();
-        runSpace_ = figures::spaceNeeded(*topic(), timeline);
-        panelSizes_ = std::make_shared<const figures::PanelSizes>(figures::largestPanelSizes(
-            *topic(), timeline,
-            {.panels = view.panels, .state = {.reserved = runSpace_, .needs = view.state.needs}}));
-    }
-    view.state.reserved.include(runSpace_);
-    view.panelSizes = panelSizes_;
-}
-
 figures::View Presenter::automaticView(const Viewport& viewport) const {
     const Playback& playback = simulation_.playback;
     const Timeline& timeline = simulation_.run.timeline();
@@ -159,7 +148,7 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     view.isSlide = viewport.isSlide;
     view.state.reserved = spaceOfPage();
     view.state.firstColumn = firstColumn;
-    if (viewport.isSlide ? !isOnSlide_ : view.state.reserved.empty())
+    if (!viewport.isSlide && view.state.reserved.empty())
         view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
 
     const lesson::View page = editorView.value_or(simulation_.flow.view());
@@ -172,6 +161,10 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     if (!simulation_.flow.isOnPage() && !editorView)
         view.minScale = viewport.themeScale > figures::screenScale ? figures::slideMinScale : 1;
     if (viewport.isSlide) view.minScale = figures::slideMinScale;
+    const bool keepsLayout = viewport.isSlide && keptArea_.width > 0;
+    const bool isProjected = viewport.isSlide && !keepsLayout && (!isOnSlide_ || slideCue_);
+    if (keepsLayout) view.size = keptArea_;
+    if (isProjected) prepareForProjector(view);
     if (editorView) return view;
     if (view.panels.empty()) view.panels = simulation_.sandbox.panels();
 
@@ -192,8 +185,8 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
     }
     if (const auto& causes = playback.explanation(); causes && speaks())
         view.state.spotlight = {causes->servers, causes->messages};
-    if (!speaks()) return view;
-    if (context() == sandbox) reserveSpaceOfRun(view);
+    if (!speaks() || keepsLayout) return view;
+    if (context() == sandbox || isProjected) runSpace_.reserveIn(view, *topic(), timeline);
     fitDiagram(view, *topic(), timeline, shownNote());
     return view;
 }

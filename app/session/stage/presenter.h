@@ -53,7 +53,9 @@ public:
     void toggleWhy();
     // A presentation's slide has either its own text or a cue, whose sentence is empty on the way.
     void showSlide(std::optional<Cue> cue);
-    void leaveSlide();
+    // In a "what if", the diagram keeps the slide's area, and the callout has the rest of the
+    // frame.
+    void leaveSlide(drawing::Size keptArea = {});
     // Its answer, for a screen reader. Empty unless it is open.
     std::string reason() const;
 
@@ -91,7 +93,6 @@ private:
     Context context() const;
     void noticeRun();
     const figures::ReservedSpace& spaceOfPage() const;
-    void reserveSpaceOfRun(figures::View& view) const;
     figures::View automaticView(const Viewport& viewport) const;
     std::string panelWithEmphasis(figures::View view) const;
     NoteOptions shownNote() const;
@@ -107,6 +108,7 @@ private:
     std::unique_ptr<SecondLane> lane_;
     bool isOnSlide_ = false;
     std::optional<Cue> slideCue_;
+    drawing::Size keptArea_;
 
     // A cue is known by its position and its sentence.
     using CueKey = std::tuple<int, Step, std::string>;
@@ -122,8 +124,7 @@ private:
 
     mutable LessonFlow::PlayedPage measuredPage_;
     mutable figures::ReservedSpace pageSpace_;
-    mutable figures::ReservedSpace runSpace_;
-    mutable std::shared_ptr<const figures::PanelSizes> panelSizes_;
+    mutable RunSpace runSpace_;
     // The item, step and width for which panelWithEmphasis() found `emphasizedPanel_`.
     mutable std::tuple<std::string, Step, double> emphasis_;
     mutable std::string emphasizedPanel_;

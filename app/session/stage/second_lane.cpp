@@ -4,12 +4,16 @@
 #include <algorithm>
 
 #include "drawing/transform.h"
+#include "figures/cue_space.h"
 #include "kernel/timeline_copy.h"
 
 namespace lockstep::session {
 namespace {
 
-constexpr double laneTitleHeight = 22;
+// On a slide, a title also takes the diagram's margin.
+double laneTitleHeight(const figures::View& view) {
+    return figures::isLowStage(view.size) ? 10 : 22;
+}
 
 bool hasWideDiagram(const figures::View& view, const figures::TopicFigures& topic,
                     const Timeline& timeline) {
@@ -23,12 +27,14 @@ bool hasWideDiagram(const figures::View& view, const figures::TopicFigures& topi
     });
 }
 
-void addLaneTitle(drawing::Figure& figure, const std::string& name, drawing::Point corner) {
+void addLaneTitle(drawing::Figure& figure, const std::string& name, drawing::Point corner,
+                  double height) {
     drawing::Mark& mark = figure.marks.emplace_back();
     mark.id = {"lane-title", name};
     mark.role = drawing::Role::note;
     mark.layer = drawing::Layer::labels;
-    mark.label("name", name, corner + drawing::Point{12, 13}, drawing::size::heading,
+    mark.label("name", name, corner + drawing::Point{12, height / 2 + 2},
+               height < drawing::size::heading ? drawing::size::label : drawing::size::heading,
                drawing::Weight::semibold, drawing::Ink::text, drawing::Anchor::start);
 }
 
@@ -51,11 +57,13 @@ void SecondLane::makeRoom(figures::View& view, const figures::TopicFigures& topi
     // Both lanes must have the same layout.
     view.state.reserved = {};
     view.panelSizes = nullptr;
-    view.state.needs = figures::needsOf(figures::ShownIn::sandbox);
+    view.state.needs =
+        figures::needsOf(view.isSlide ? figures::ShownIn::projector : figures::ShownIn::sandbox);
     const bool isStacked = view.size.width < 2 * figures::slideDiagramSize.width ||
                            hasWideDiagram(view, topic, timeline);
-    view.header = laneTitleHeight + (isStacked ? view.size.height / 2 : 0);
+    const double top = isStacked ? view.size.height / 2 : 0;
     if (!isStacked) view.size.width /= 2;
+    view.header = laneTitleHeight(view) + top;
 }
 
 void SecondLane::advanceTo(Time time, const figures::TopicFigures& topic) {
@@ -110,9 +118,9 @@ void SecondLane::addTo(drawing::Figure& figure, const figures::TopicFigures& top
     const Time time = std::max(timeline.time(), own.state.instant.time.value_or(Time()));
     advanceTo(time, topic);
 
-    const double ownTop = own.header - laneTitleHeight;
+    const double ownTop = own.header - laneTitleHeight(own);
     figures::View view{{own.size.width, own.size.height - ownTop}, false};
-    view.header = laneTitleHeight;
+    view.header = laneTitleHeight(own);
     view.panels = own.panels;
     view.minScale = own.minScale;
     view.state.needs = own.state.needs;
@@ -126,8 +134,9 @@ void SecondLane::addTo(drawing::Figure& figure, const figures::TopicFigures& top
         added.of = {};
         added.role = drawing::Role::decoration;
     }
-    addLaneTitle(figure, branches[static_cast<std::size_t>(timeline.branch())].name, {0, ownTop});
-    addLaneTitle(figure, note.lane, offset);
+    addLaneTitle(figure, branches[static_cast<std::size_t>(timeline.branch())].name, {0, ownTop},
+                 view.header);
+    addLaneTitle(figure, note.lane, offset, view.header);
 }
 
 }  // namespace lockstep::session

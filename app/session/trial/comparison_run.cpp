@@ -68,7 +68,8 @@ std::optional<ComparisonRun> ComparisonRun::start(const lesson::Lesson& lesson,
     lesson::Trial tested = lesson::tryOut(lesson, page, piece, choice, catalog);
     if (!original.run || !tested.run) return std::nullopt;
     const lesson::Ask& ask = *lesson::askAt(lesson.pages[page], piece);
-    const std::string answer = lesson::wordsOf(ask.choices[choice]);
+    std::string answer = lesson::wordsOf(ask.choices[choice]);
+    if (ask.kind == lesson::AskKind::click) answer = tested.run->setup().label(answer);
 
     ComparisonRun comparison;
     comparison.question_ = lesson::plainText(ask.text);

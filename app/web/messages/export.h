@@ -2,6 +2,7 @@
 // The export dialog, and the files that any export produces.
 #pragma once
 
+#include "publish/slide_choice.h"
 #include "web/messages/coursework.h"
 #include "web/messages/form.h"
 
@@ -9,6 +10,8 @@ namespace lockstep::web::msg {
 
 // `svg` embeds its fonts. `svgOffice` has outlines, because office programs ignore those fonts.
 enum class ExportFormat { svg, svgOffice, png, pptx, pdf, clipboard };
+
+using SlideChoice = publish::SlideChoice;
 
 struct OnScreen {
     bool screen;
@@ -52,6 +55,7 @@ struct ExportPreview {
     std::string error;
     bool canCopy;
     bool prints;
+    std::vector<SlideChoice> slides;
     std::optional<std::string> svg = {};
     std::optional<std::string> caption = {};
 };
@@ -86,6 +90,9 @@ struct BeginExport : Query<std::variant<msg::ExportNames, msg::Failure>> {
     std::optional<msg::ExportFormat> format;
 };
 struct SetExportField : Query<void>, msg::FieldChange {};
+struct ToggleExportSlide : Query<void> {
+    std::size_t index;
+};
 struct PreviewExport : Query<msg::ExportPreview> {};
 struct StartExport : Query<msg::ExportStart> {
     bool isCopy;  // a PNG, whichever format is chosen

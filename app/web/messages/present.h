@@ -6,6 +6,7 @@
 #include "session/presentation/presentation_actions.h"
 #include "session/presentation/presentation_controller.h"
 #include "session/presentation/presentation_keys.h"
+#include "slides/slide_entry.h"
 #include "web/messages/export.h"
 #include "web/messages/page.h"
 #include "web/messages/sandbox.h"
@@ -84,7 +85,7 @@ struct PresentView {
     int pageVersion;
     int slideVersion;
     bool isBlack;
-    bool isLive;  // the stage fills the page
+    bool isLive;  // the simulation has the keys
     bool isPlaying;
     bool isAnimating;  // also while tokens finish their way
     PresentationMode mode;
@@ -106,12 +107,8 @@ struct PresenterDetails {
     std::string nextText;
 };
 
-struct SlideTitle {
-    std::size_t number;
-    std::string title;
-};
-
-using SlideList = std::vector<SlideTitle>;
+using SlideEntry = slides::SlideEntry;
+using SlideList = std::vector<SlideEntry>;
 
 // The browser's history stores this and its votes, so their fields must keep their names.
 struct PresentationBookmark {
@@ -123,6 +120,9 @@ struct PresentationBookmark {
     std::optional<std::string> script = {};
     std::optional<std::string> scenario = {};
     std::optional<std::size_t> note = {};
+    std::optional<std::size_t> slide = {};
+    std::size_t revealed = 0;  // the incremental items of that slide
+    bool isBlack = false;
 };
 
 struct KeyCommand {
@@ -162,8 +162,8 @@ struct ResizePresentation : Command {
     double width;
     double height;
 };
-struct GoToSlide : Command {
-    std::size_t number;
+struct OpenSlideEntry : Command {
+    std::size_t index;
 };
 struct SetVotes : Command {
     std::size_t round;

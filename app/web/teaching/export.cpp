@@ -53,6 +53,8 @@ public:
         choices_.format = isScreen ? exporting::Format::svg : exporting::Format::pptx;
         if (isScreen && lastScreenChoices_) {
             choices_ = *lastScreenChoices_;
+            choices_.toggledStops.clear();
+            choices_.previewedStop.reset();
             choices_.from = 0;
             choices_.to = source_->lastStep().value_or(0);
         }
@@ -71,10 +73,14 @@ public:
         session::setPanelField(panel, change.index, change.value);
     }
 
+    void toggle(std::size_t index) {
+        if (index < slideChoices(source_.value(), choices_).size()) toggleSlide(choices_, index);
+    }
+
     msg::ExportPreview preview() {
         publish::ExportSource& source = source_.value();
         const publish::ExportChoices& choices = choices_;
-        const std::vector<slides::Slide> chosen = chosenSlides(source, choices);
+        const std::vector<slides::Slide> chosen = previewedSlides(source, choices);
         const publish::Plan plan = planFor(source, choices);
         std::string error = chosen.empty()     ? publish::noSlidesChosen
                             : choices.isDeck() ? slides::checkSlideCount(chosen.size())
@@ -87,7 +93,8 @@ public:
         msg::ExportPreview result{.form = panelMessage(form()),
                                   .error = error,
                                   .canCopy = !choices.isDeck(),
-                                  .prints = choices.format == exporting::Format::pdf};
+                                  .prints = choices.format == exporting::Format::pdf,
+                                  .slides = slideChoices(source, choices)};
         if (!error.empty()) return result;
         drawing::Figure figure =
             choices.isAsOnScreen()
@@ -169,6 +176,8 @@ void addExports(Extension engine) {
         [session](const auto& request) { return session->begin(request); });
     queries.on<request::SetExportField>(
         [session](const auto& request) { session->setField(request); });
+    queries.on<request::ToggleExportSlide>(
+        [session](const auto& request) { session->toggle(request.index); });
     queries.on<request::PreviewExport>([session] { return session->preview(); });
     queries.on<request::StartExport>(
         [session](const auto& request) { return session->start(request); });

@@ -122,7 +122,10 @@ void PresentationSource::addBookmarkQuery(PresentScreen& screen) const {
             msg::PresentationBookmark bookmark{.seed = seed,
                                                .poll = *history,
                                                .seconds = progress.seconds,
-                                               .minutes = screen.player().presentation().minutes};
+                                               .minutes = screen.player().presentation().minutes,
+                                               .slide = screen.deck().number(),
+                                               .revealed = screen.deck().revealed(),
+                                               .isBlack = screen.player().view().isBlack};
             for (const auto& [question, votes] : progress.votes)
                 bookmark.votes[question] = votesMessage(votes);
             if (screen.player().hasStops()) return bookmark;
@@ -145,7 +148,7 @@ std::unique_ptr<Screen> PresentationSource::open(std::string& error) {
     const std::string hint = openingHint(presentation_, session::FrontEnd::browser);
     auto screen = std::make_unique<PresentScreen>(context_, std::move(sandbox_),
                                                   std::move(presentation_), lesson_);
-    error = screen->openLinkedSlide(request_.slide);
+    error = screen->openLinkedSlide(request_.slide, saved_);
     if (!error.empty()) return nullptr;
     if (context_.notice.empty()) context_.tell(hint);
     addBookmarkQuery(*screen);

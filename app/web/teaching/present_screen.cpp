@@ -92,12 +92,16 @@ PresentScreen::PresentScreen(Context& context, std::unique_ptr<SandboxScreen> sa
     links_.emplace(source_->lesson, player_.presentation().stops, deck_);
 }
 
-std::string PresentScreen::openLinkedSlide(const std::string& name) {
+std::string PresentScreen::openLinkedSlide(const std::string& name,
+                                           const msg::PresentationBookmark& saved) {
     const lesson::LinkTarget slide = links_
                                          ? links_->find(lesson::linkAliasesOf(source_->file), name)
                                          : lesson::LinkTarget{lesson::numberInLink(name)};
-    if (slide.error.empty()) goToSlide(slide.index);
-    return slide.error;
+    if (!slide.error.empty()) return slide.error;
+    if (player_.hasStops()) deck_.goToNumber(slide.index);
+    if (saved.slide == deck_.number()) deck_.reveal(saved.revealed);
+    if (saved.isBlack) player_.setBlack(true);
+    return {};
 }
 
 void PresentScreen::addRequests() {
@@ -112,7 +116,8 @@ void PresentScreen::addRequests() {
         options_.screen = {request.width, request.height};
         needsLayout_ = true;
     });
-    commands.on<request::GoToSlide>([this](const auto& request) { goToSlide(request.number); });
+    commands.on<request::OpenSlideEntry>(
+        [this](const auto& request) { deck_.openEntry(request.index); });
     commands.on<request::SetVotes>([this](const auto& request) {
         player_.setVotes(request.round, request.choice, request.count);
     });
@@ -128,13 +133,9 @@ void PresentScreen::addRequests() {
     });
     queries.on<request::SlidePage>([this] { return pictureOf(page_); });
     queries.on<request::ExportSlide>([this](const auto& request) { return exportSlide(request); });
-    queries.on<request::SlideList>([this] { return slideList(); });
+    queries.on<request::SlideList>([this] { return deck_.entries(); });
     queries.on<request::PresenterDetails>([this] { return presenterDetails(); });
     queries.on<request::PresentationTimer>([this] { return player_.timer(); });
-}
-
-void PresentScreen::goToSlide(std::size_t number) {
-    if (player_.hasStops()) deck_.goToNumber(number);
 }
 
 void PresentScreen::runCommand(const std::string& id) {
@@ -188,8 +189,8 @@ bool PresentScreen::runViewCommand(const std::string& id) {
     } else if (id == "usualText") {
         options_.zoom = 1;
     } else if (id == "whatIf" || id == "protocol") {
-        showsPanel_ =
-            !showsPanel_ || (id == "whatIf" && player_.stop() && !player_.view().isWhatIf);
+        const bool begins = id == "whatIf" && player_.mode() == session::PresentationMode::slide;
+        showsPanel_ = !begins && !showsPanel_;
         if (id == "whatIf") player_.beginWhatIf();
         const bool showsRules = id == "protocol" && !stage_.sandbox.content().rules.empty();
         sandbox_->showTab(showsRules ? msg::Tab::rules : msg::Tab::settings);
@@ -301,16 +302,6 @@ msg::SlidePicture PresentScreen::pictureOf(const drawing::Figure& figure) const 
     return {.marks = marksOf(figure, stage_.palette()), .time = figure.time};
 }
 
-msg::SlideList PresentScreen::slideList() const {
-    const session::Presentation& shown = player_.presentation();
-    msg::SlideList list;
-    if (deck_.firstNumber() == 0) list.push_back({.number = 0, .title = shown.title});
-    for (std::size_t stop = 0; stop < shown.stops.size(); ++stop)
-        list.push_back(
-            {.number = deck_.numberOf(stop), .title = session::listEntryOf(shown.stops[stop])});
-    return list;
-}
-
 msg::PresenterDetails PresentScreen::presenterDetails() {
     const lesson::Stop* stop = deck_.showsTitle() ? nullptr : player_.stop();
     const bool hasNotes = context_.shelf.hasNotes();
@@ -326,8 +317,7 @@ msg::PresenterDetails PresentScreen::presenterDetails() {
             .text = stop ? richText(stop->text) : std::vector<msg::TextNode>(),
             .answer = deck_.answer(),
             .next = next ? std::optional(pictureOf(*next)) : std::nullopt,
-            .nextText =
-                deck_.showsTitle() ? lesson::headlineOf(*player_.stop()) : player_.describeNext()};
+            .nextText = deck_.describeNext()};
 }
 
 std::vector<msg::PollChoice> PresentScreen::choicesMessage() const {

@@ -22,8 +22,9 @@ public:
                   std::shared_ptr<const session::ShelfLesson> source);
 
     const session::PresentationController& player() const { return player_; }
+    const slides::LiveDeck& deck() const { return deck_; }
     // Returns an error message if there is no such slide.
-    std::string openLinkedSlide(const std::string& name);
+    std::string openLinkedSlide(const std::string& name, const msg::PresentationBookmark& saved);
 
     msg::ViewUpdate view() override;
     std::vector<Stage*> stages() override { return {&stage_}; }
@@ -32,7 +33,6 @@ public:
 
 private:
     void addRequests();
-    void goToSlide(std::size_t number);
     void runCommand(const std::string& id);
     bool runViewCommand(const std::string& id);
     void openServerMenu(int number);
@@ -49,7 +49,6 @@ private:
     std::optional<drawing::Rect> diagramArea() const;
     msg::Exported exportSlide(const request::ExportSlide& request);
     msg::SlidePicture pictureOf(const drawing::Figure& figure) const;
-    msg::SlideList slideList() const;
     msg::PresenterDetails presenterDetails();
 
     Context& context_;

@@ -42,6 +42,7 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
       fault_(new MessageLabel(this, "no")),
       size_(new QLabel(this)),
       preview_(new PicturePreview(this)),
+      slides_(new QListWidget(this)),
       progress_(new QProgressBar(this)),
       save_(new QPushButton(tr("Save"), this)) {
     setWindowTitle(tr("Export"));
@@ -49,6 +50,9 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
     connect(this, &QDialog::finished, this, [this] { inputs_.clear(); });
     fields_->setMinimumWidth(look.pixels(420));
     preview_->setFixedSize(look.pixels(400), look.pixels(260));
+    slides_->setAccessibleName(tr("Slides to export"));
+    slides_->setWordWrap(true);
+    slides_->setFixedWidth(preview_->width());
     std::vector<std::string> stored;
     for (const QString& choice : choices)
         stored.push_back(choice.toStdString());
@@ -58,6 +62,14 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
     build();
     connect(path_, &QLineEdit::textChanged, this, &ExportDialog::pathTyped);
     connect(save_, &QPushButton::clicked, this, &ExportDialog::save);
+    connect(slides_, &QListWidget::itemChanged, this, [this](QListWidgetItem* item) {
+        toggleSlide(chosen_, static_cast<std::size_t>(slides_->row(item)));
+        previewTimer_.start();
+    });
+    connect(slides_, &QListWidget::currentRowChanged, this, [this](int row) {
+        if (row >= 0) chosen_.previewedStop = static_cast<std::size_t>(row);
+        previewTimer_.start();
+    });
     path_->setText(path);
     updateFileName();
 }
@@ -86,7 +98,7 @@ void ExportDialog::build() {
     setTabOrder(path_, save_);
 
     auto* picture = new QVBoxLayout;
-    addToBox(picture, {preview_, size_, flexibleSpace});
+    addToBox(picture, {preview_, size_, {slides_, 1}, flexibleSpace});
     auto* top = rowIn(nullptr, {}, 24);
     addToBox(top, {{form, 1}, picture});
     auto* buttons = new QHBoxLayout;
@@ -136,7 +148,19 @@ void ExportDialog::setField(std::size_t index, const std::string& value) {
 
 void ExportDialog::showChoices() {
     fields_->showForm(exportForm(source_, chosen_));
+    listSlides();
     previewTimer_.start();
+}
+
+void ExportDialog::listSlides() {
+    const std::vector<publish::SlideChoice> choices = slideChoices(source_, chosen_);
+    slides_->setVisible(!choices.empty());
+    if (slides_->count() > 0) return;
+    for (const publish::SlideChoice& choice : choices) {
+        auto* item = new QListWidgetItem(QString::fromStdString(choice.title));
+        item->setCheckState(choice.isChosen ? Qt::Checked : Qt::Unchecked);
+        slides_->addItem(item);
+    }
 }
 
 // Sets the extension, the number pattern for a series of files, and the suffix of a handout.
@@ -168,7 +192,7 @@ void ExportDialog::pathTyped(const QString& path) {
 
 void ExportDialog::showPreview() {
     const publish::Order asked = order();
-    const std::vector<slides::Slide> chosen = chosenSlides(source_, chosen_);
+    const std::vector<slides::Slide> chosen = previewedSlides(source_, chosen_);
     const publish::Look look = publish::lookFor(asked, chosen.size());
     save_->setEnabled(!chosen.empty());
     if (chosen.empty()) {

@@ -8,6 +8,7 @@
 #include <QElapsedTimer>
 #include <QLabel>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QTimer>
@@ -50,6 +51,7 @@ public:
 
     QComboBox* extents() { return findChild<QComboBox*>(QStringLiteral("extent")); }
     QComboBox* formats() { return findChild<QComboBox*>(QStringLiteral("format")); }
+    QListWidget* slideList() { return slides_; }
     QLineEdit* path() { return path_; }
     QPushButton* saveButton() { return save_; }
     QString fault() const { return fault_->text(); }
@@ -65,6 +67,7 @@ private:
     publish::Order order() const;
     void setField(std::size_t index, const std::string& value);
     void showChoices();
+    void listSlides();
     void updateFileName(bool wasHandout = false);
     void pathTyped(const QString& path);
     void showPreview();
@@ -83,6 +86,7 @@ private:
     QLabel* fault_;
     QLabel* size_;
     PicturePreview* preview_;
+    QListWidget* slides_;
     QProgressBar* progress_;
     QPushButton* save_;
     QPushButton* builder_ = nullptr;

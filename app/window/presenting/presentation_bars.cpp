@@ -46,7 +46,7 @@ PresentationToolbar::PresentationToolbar(PresentationWindow& audience, const Loo
     : QFrame(parent), audience_(audience), look_(look) {
     setRole(this, "chips");
     setAccessibleName(tr("Presentation"));
-    QHBoxLayout* row = rowIn(this, {4, 4, 4, 4}, 4);
+    QHBoxLayout* row = rowIn(this, {4, 2, 4, 2}, 4);
     const auto addIcon = [&](const QString& id, Sign sign) {
         QPushButton* button = addBarCommand(*row, audience_.commands(), id);
         button->setText({});
@@ -103,7 +103,7 @@ void PresentationToolbar::openMenu(const QWidget& button) {
         }
         menu->addSeparator();
     }
-    for (const QString& id : {u"pen"_s, u"notes"_s, u"keys"_s})
+    for (const QString& id : {u"slides"_s, u"pen"_s, u"notes"_s, u"keys"_s})
         menu->addAction(commands.find(id));
     menu->popup(button.mapToGlobal(QPoint(0, -menu->sizeHint().height())));
 }
@@ -169,6 +169,8 @@ QWidget* makeWhatIfBar(PresentationWindow& audience, QWidget* parent) {
     title->setWordWrap(false);
     QHBoxLayout* row = rowIn(bar, {16, 4, 4, 4}, 10);
     addToBox(row, {title, {makeLabel(QString::fromStdString(hint), "body", bar), 1}});
+    addBarCommand(*row, audience.commands(), u"whatIf"_s)
+        ->setText(PresentationToolbar::tr("Settings"));
     addBarCommand(*row, audience.commands(), u"undo"_s);
     addBarCommand(*row, audience.commands(), u"return"_s, "primary");
     const auto follow = [bar, &audience] {

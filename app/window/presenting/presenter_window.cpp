@@ -80,7 +80,7 @@ PresenterWindow::PresenterWindow(PresentationWindow& audience, const Look& look)
       hands_(makeLabel({}, "body", this)),
       next_(makeLabel({}, "heading", this)),
       ahead_(new PictureView(tr("Next slide"), this)),
-      stops_(new QListWidget(this)),
+      stops_(new SlideList(audience.words(), this)),
       clock_(makeLabel({}, "title", this)),
       since_(makeLabel({}, "title", this)),
       left_(makeLabel({}, "title", this)) {
@@ -133,24 +133,11 @@ QLayout* PresenterWindow::buildNow() {
 }
 
 QLayout* PresenterWindow::buildNext() {
-    stops_->setFocusPolicy(Qt::NoFocus);
-    stops_->setAccessibleName(tr("Slides"));
-    stops_->setWordWrap(true);
-    listNewStops();
-    stops_->setVisible(stops_->count() > 0);
-    connect(stops_, &QListWidget::itemClicked, this,
-            [this](QListWidgetItem* item) { audience_.player().goTo(stops_->row(item)); });
+    stops_->refresh();
     auto* column = columnIn(nullptr, {}, look_.pixels(8));
     column->addWidget(makeLabel(tr("NEXT"), "caps", this));
     addToBox(column, {{ahead_, 2}, next_, {stops_, 3}});
     return column;
-}
-
-void PresenterWindow::listNewStops() {
-    const auto& stops = audience_.player().presentation().stops;
-    for (auto i = static_cast<std::size_t>(stops_->count()); i < stops.size(); ++i)
-        stops_->addItem(u"%1  %2"_s.arg(audience_.words().numberOf(i))
-                            .arg(QString::fromStdString(session::listEntryOf(stops[i]))));
 }
 
 QLayout* PresenterWindow::buildTimes() {
@@ -212,11 +199,9 @@ void PresenterWindow::hideEvent(QHideEvent* event) {
 
 void PresenterWindow::refresh() {
     if (!isVisible()) return;
-    const StopPlayer& player = audience_.player();
     refreshPosition();
-    next_->setText(QString::fromStdString(player.describeNext()));
-    listNewStops();
-    if (player.view().number >= 0) stops_->setCurrentRow(player.view().number);
+    next_->setText(QString::fromStdString(audience_.words().describeNext()));
+    stops_->refresh();
     refreshNext();
     refreshNotes();
     refreshHands();

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <QLabel>
-#include <QListWidget>
 #include <QPixmap>
 #include <QTextBrowser>
 #include <QTimer>
@@ -12,6 +11,7 @@
 #include <optional>
 
 #include "window/look.h"
+#include "window/presenting/slide_list.h"
 #include "window/session.h"
 
 namespace lockstep::window {
@@ -63,7 +63,6 @@ private:
     QLayout* buildNow();
     QLayout* buildNext();
     QLayout* buildTimes();
-    void listNewStops();
     void refresh();
     void refreshPosition();
     void refreshNext();
@@ -83,7 +82,7 @@ private:
     QLabel* hands_;
     QLabel* next_;
     PictureView* ahead_;
-    QListWidget* stops_;
+    SlideList* stops_;
     QLabel* clock_;
     QLabel* since_;
     QLabel* left_;

@@ -224,8 +224,8 @@ void Presenting::open(Session& session, NextAsker& asker, session::Presentation 
     // A menu opens where the presenter is looking, which with two screens is not the projector.
     audience_->forms().setDock([this] {
         const bool isPrivate = presenter_ && presenter_->isVisible() && !audience_->underMouse();
-        return isPrivate ? FormView::Dock{presenter_.get(), presenter_->menuArea()}
-                         : FormView::Dock{audience_, audience_->menuArea()};
+        return isPrivate ? std::optional(FormView::Dock{presenter_.get(), presenter_->menuArea()})
+                         : std::nullopt;
     });
     audience_->cover().setPointer(
         [this] { return presenter_ ? presenter_->pointer() : std::nullopt; });

@@ -14,7 +14,6 @@
 
 #include "drawing/slide_page.h"
 #include "session/playback/playback.h"
-#include "slides/live_page.h"
 #include "theme/style_sheet.h"
 #include "window/forms/form_view.h"
 #include "window/next/asker.h"
@@ -23,15 +22,15 @@
 #include "window/panels/set_up_bars.h"
 #include "window/panels/settings_panel.h"
 #include "window/panels/space_time_view.h"
-#include "window/presenting/menu_margin.h"
+#include "window/presenting/banner_strip.h"
 #include "window/presenting/presentation_bars.h"
+#include "window/presenting/slide_list.h"
 #include "window/presenting/wall_commands.h"
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
 #include "window/stage_view.h"
 #include "window/widgets/banner.h"
 #include "window/widgets/focus_return.h"
-#include "window/widgets/notice_area.h"
 #include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
@@ -71,7 +70,6 @@ PresentationWindow::PresentationWindow(Session& session, const Look& windowLook,
     });
     connect(words_, &PresentationText::pageTurned, this,
             &PresentationWindow::outlineSelectedChoice);
-    menuMargin_ = std::make_unique<MenuMargin>(*this, session_);
     cover_ = new PresentationOverlay(look_, this);
     commands_ = new PresentationCommands(*this, session_, asker, figures_);
     addBars();
@@ -100,24 +98,20 @@ void PresentationWindow::addBars() {
     prompt_ = new BannerRow(this, "lit");
     prompt_->setObjectName(u"prompt"_s);
     connect(prompt_, &BannerRow::closed, this, [this] { numbers_->cancel(); });
-    notices_ = new NoticeArea(*static_cast<QBoxLayout*>(layout()), 0,
-                              {makeWhatIfBar(*this, this), prompt_, banner_});
-    notices_->lower();
+    // The banners lie over the title, and the toolbar over the footer. Neither moves the slide.
+    notices_ = new BannerStrip({prompt_, banner_, makeWhatIfBar(*this, this)}, this);
+    notices_->stackUnder(cover_);
+    slides_ = new SlideList(*words_, this);
+    slides_->hide();
+    connect(slides_, &SlideList::chosen, this, [this] { numbers_->cancel(); });
     toolbar_ = new PresentationToolbar(*this, panelLook_, this);
     toolbar_->stackUnder(cover_);
     toolbar_->followPointer();
-    // The toolbar lies where a live run's callout may appear.
-    connect(&session_, &Session::cueChanged, this, [this] {
-        if (words_->isLive() && session_.presenter().cue() && !toolbar_->isUnderPointer())
-            toolbar_->hide();
-    });
-    menuMargin_->isSuspended = [this] { return toolbar_->isUnderPointer(); };
 }
 
 PresentationWindow::~PresentationWindow() {
     // These filter the application's events.
     delete commands_;
-    menuMargin_.reset();
     delete toolbar_;
     forms_.reset();
     session_.presenter().hasLinks = true;
@@ -174,6 +168,11 @@ void PresentationWindow::applySize() {
                              u"QPushButton { icon-size: %1px; }"_s.arg(std::lround(16 * barScale));
     toolbar_->setStyleSheet(barStyle);
     notices_->setStyleSheet(barStyle);
+    const double title = slides::stageTitleArea(drawing::slideSize).bottom() * slideScale();
+    notices_->coverTitle({width(), static_cast<int>(title)});
+    slides_->setStyleSheet(
+        theme::styleSheet(look_.theme(), 1.3 * barScale) +
+        u"QListWidget { border: 2px solid %1; }"_s.arg(look_.color(Ink::muted).name()));
     refresh();
 }
 
@@ -194,28 +193,14 @@ void PresentationWindow::placeWidgets() {
     settings_->setGeometry(column);
     if (session_.isSettingUp() || !settings_->isHidden()) column.setSize({0, 0});
     question_->setGeometry(column);
-    actionLine_->setGeometry(words_->toWidget(messageArea()));
-}
-
-// The action line takes the footer's place. A live run has none, and its callout may be there.
-drawing::Rect PresentationWindow::messageArea() const {
-    constexpr double liveTop = 8;
-    drawing::Rect area = slides::footerArea(words_->page().size);
-    if (words_->isLive()) area.y = liveTop;
-    return area;
+    const drawing::Size page = words_->page().size;
+    actionLine_->setGeometry(words_->toWidget(placement.isStage ? slides::stageFooterArea(page)
+                                                                : slides::footerArea(page)));
 }
 
 int PresentationWindow::toolbarBottom() const {
-    constexpr double margin = 12;
+    constexpr double margin = 1;
     return height() - static_cast<int>(margin * slideScale());
-}
-
-QRect PresentationWindow::menuArea() const {
-    if (toolbar_->isUnderPointer()) return {QCursor::pos(), QSize(1, 1)};
-    QRect area = words_->toWidget(slides::bodyArea(words_->page().size));
-    area.setLeft(area.right());
-    area.setRight(words_->width());
-    return area.translated(words_->mapToGlobal(QPoint()));
 }
 
 void PresentationWindow::changeZoom(double by) {
@@ -277,8 +262,9 @@ void PresentationWindow::showNextChart() {
 }
 
 void PresentationWindow::toggleWhatIf() {
+    const bool begins = player_->mode() == session::PresentationMode::slide;
     player_->beginWhatIf();
-    showSettings(settings_->isHidden());
+    showSettings(!begins && settings_->isHidden());
 }
 
 void PresentationWindow::showSettings(bool isShown) {
@@ -367,6 +353,10 @@ void PresentationWindow::outlineSelectedChoice() {
 void PresentationWindow::showPrompt() {
     const bool isShown = &banner() == banner_ && !cover_->isFrozen() && !player_->view().isBlack;
     prompt_->setText(isShown ? QString::fromStdString(numbers_->prompt()) : QString());
+    slides_->setVisible(isShown && numbers_->isListing());
+    if (slides_->isHidden()) return;
+    slides_->setGeometry(width() / 4, height() / 8, width() / 2, height() * 3 / 4);
+    slides_->refresh();
 }
 
 void PresentationWindow::toggleFreeze() {

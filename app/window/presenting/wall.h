@@ -22,11 +22,11 @@ class ActionLine;
 class Banner;
 class BannerRow;
 class FormView;
-class MenuMargin;
 class SettingsPanel;
 class NextAsker;
 class NextCard;
-class NoticeArea;
+class BannerStrip;
+class SlideList;
 class SpaceTimeView;
 class StageView;
 class PresentationCommands;
@@ -57,6 +57,7 @@ public:
     ActionLine& actionLine() { return *actionLine_; }
     FormView& forms() { return *forms_; }
     Sheets& sheets() { return *sheets_; }
+    SlideList& slideList() { return *slides_; }
     Look& look() { return look_; }
     // The slide as the audience sees it now.
     drawing::Figure slideFigure() const;
@@ -65,8 +66,6 @@ public:
     void copySlide();
     // A click at this point of the window selects a poll's choice, or else goes forward.
     void clickSlide(QPoint at);
-    // The right margin, or the toolbar's button that was clicked, in global coordinates.
-    QRect menuArea() const;
     int toolbarBottom() const;
 
     // Where messages go now: the presenter view's banner if `findPrivateBanner` returns it, or else
@@ -79,7 +78,7 @@ public:
     void toggleSpaceTime();
     // Shows each chart in turn, and then the diagram again.
     void showNextChart();
-    // Begins a "what if" with the settings open, or toggles them during one.
+    // Begins a "what if". During one, and in a live run, it toggles the settings.
     void toggleWhatIf();
     void toggleFreeze();
     // All words, in parts of their usual size.
@@ -108,7 +107,6 @@ private:
     void applySize();
     void applySetUp();
     void refresh();
-    drawing::Rect messageArea() const;
     void placeWidgets();
     void showDiagram();
     void showSettings(bool isShown);
@@ -121,7 +119,6 @@ private:
     Look panelLook_;  // for the panels beside the diagram; its scale matches the style sheet
     std::unique_ptr<FormView> forms_;
     std::unique_ptr<Sheets> sheets_;
-    std::unique_ptr<MenuMargin> menuMargin_;
     std::unique_ptr<slides::NumberInput> numbers_;
     StopPlayer* player_;
     PresentationCommands* commands_ = nullptr;
@@ -134,7 +131,8 @@ private:
     ActionLine* actionLine_ = nullptr;
     PresentationOverlay* cover_ = nullptr;
     PresentationToolbar* toolbar_ = nullptr;
-    NoticeArea* notices_ = nullptr;
+    BannerStrip* notices_ = nullptr;
+    SlideList* slides_ = nullptr;
     Banner* banner_ = nullptr;
     BannerRow* prompt_ = nullptr;
     double zoom_ = 1;

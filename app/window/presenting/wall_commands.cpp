@@ -10,6 +10,7 @@
 #include "window/next/asker.h"
 #include "window/panels/action_line.h"
 #include "window/panels/code_panel.h"
+#include "window/presenting/slide_list.h"
 #include "window/presenting/wall.h"
 #include "window/presenting/wall_cover.h"
 #include "window/presenting/wall_words.h"
@@ -188,6 +189,7 @@ bool PresentationCommands::takeClickerKey(const QWidget& receiver, const QKeyEve
     if (key.key() == Qt::Key_Tab || key.key() == Qt::Key_Backtab) isTabbing_ = true;
     const std::string_view id = clickerCommandOf(key);
     slides::NumberInput& numbers = audience_.numbers();
+    if (audience_.slideList().isVisible() && audience_.slideList().takeKey(key.key())) return true;
     if (id.empty() || (!numbers.isTyping() && belongsToFocus(*receiver.window(), mainKeyOf(key))))
         return false;
     // A key that is held down must not rush through the polls.
@@ -208,7 +210,8 @@ bool PresentationCommands::eventFilter(QObject* watched, QEvent* event) {
             audience_.cover().setSpotlight(false);
     }
     if (event->type() == QEvent::MouseButtonPress) {
-        audience_.numbers().cancel();
+        // A press reaches the native window before the widget.
+        if (widget && !audience_.slideList().isAncestorOf(widget)) audience_.numbers().cancel();
         isTabbing_ = false;
         // The click that closes a menu must not also go forward.
         if (QWidget* popup = QApplication::activePopupWidget(); popup && isInPresentation(*popup))

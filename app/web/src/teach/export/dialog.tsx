@@ -21,6 +21,25 @@ function PreviewPicture({ svg, caption }: Preview) {
     );
 }
 
+interface SlideChoicesProps extends Pick<Preview, 'slides'> {
+    isDisabled: boolean;
+    onToggle: (index: number) => void;
+}
+
+function SlideChoices({ slides, isDisabled, onToggle }: SlideChoicesProps) {
+    if (slides.length === 0) return null;
+    return (
+        <fieldset class="export-slides small" aria-label="Slides to export" disabled={isDisabled}>
+            {slides.map(({ title, isChosen }, index) => (
+                <label key={index}>
+                    <input type="checkbox" checked={isChosen} onChange={() => { onToggle(index); }} />
+                    {title}
+                </label>
+            ))}
+        </fieldset>
+    );
+}
+
 interface ExportDialogProps extends ExportNames {
     onExported: () => void;
     onClose: () => void;
@@ -87,7 +106,13 @@ export function ExportDialog({ title, onExported, onClose }: ExportDialogProps) 
                             }}
                         />
                     </fieldset>
-                    <PreviewPicture {...preview} />
+                    <div class="stack">
+                        <PreviewPicture {...preview} />
+                        <SlideChoices slides={preview.slides} isDisabled={isBusy} onToggle={(index) => {
+                            store.query('toggleExportSlide', { index });
+                            setPreview(store.query('previewExport', {}));
+                        }} />
+                    </div>
                 </div>
                 {prints && (
                     <p class="muted small">

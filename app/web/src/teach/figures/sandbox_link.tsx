@@ -65,7 +65,7 @@ export async function startNewRun(store: Store, topic: string): Promise<void> {
     if (run)
         navigate(
             await sandboxLink(run),
-            'When you are ready, choose Teach and then Make a figure.',
+            'When you are ready, choose Export and then Make a figure.',
         );
 }
 

@@ -12,6 +12,7 @@ export interface SavedFile {
     contents: Contents;
     /** Saved, because checking again would slow down every visit. */
     problems?: string[];
+    report?: string;
     /**
      * Identifies the originals of the texts whose notes were removed, or is empty if none had notes.
      * Up to 0.7.0, it is missing and the texts have their notes.

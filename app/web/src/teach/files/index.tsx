@@ -8,7 +8,7 @@ import { useStore } from '../../store';
 import { savedFigures } from '../figures/saved';
 import { MaterialActions } from '../material_actions';
 import { NewLectureDialog } from './new_lecture';
-import { lackingNotes, NOT_SAVED, problemsOf, reconvertDeck, removeFiles, unsaved } from './open';
+import { lackingNotes, NOT_SAVED, problemsOf, reconvertDeck, removeFiles, unsaved, warningOf } from './open';
 import type { OwnFile } from './protocol';
 import './files.css';
 
@@ -79,7 +79,7 @@ function FileRow({ file, onRemove }: { file: OwnFile; onRemove: () => void }) {
                 </h3>
                 <p class="muted small">{file.line}</p>
                 {file.deck && <DeckChoices file={file} />}
-                {file.warning && <p class="small lines">{file.warning}</p>}
+                {warningOf(file) && <p class="small lines">{warningOf(file)}</p>}
                 {unsaved.has(file.key) && <p class="small">{NOT_SAVED}</p>}
                 {lackingNotes.has(file.key) && (
                     <p class="small">Open the original file again to get its speaker notes.</p>

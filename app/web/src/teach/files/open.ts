@@ -26,6 +26,10 @@ const problemsByKey = new Map<string, string[]>();
 /** The errors and warnings that were found when the file was opened. */
 export const problemsOf = (key: string) => problemsByKey.get(key) ?? [];
 
+const reportsByKey = new Map<string, string>();
+/** What an import changed. The converted file does not say so itself after a reload. */
+export const warningOf = ({ key, warning }: OwnFile) => warning || (reportsByKey.get(key) ?? '');
+
 /** What was selected with each deck, so that it can be converted again until the next reload. */
 const deckSelections = new Map<string, Map<string, Blob>>();
 
@@ -37,13 +41,14 @@ const linkTo = ({ kind, id }: OwnFile) =>
           : links.lesson(id);
 
 async function keepCopies(store: Store, { opened }: OpenResult) {
-    for (const { key, folder, paths } of opened) {
+    for (const file of opened) {
+        const { key, folder, paths } = file;
         const contents = new Map(
             paths.map((path) => [path, store.files.readFile(`${folder}/${path}`)]),
         );
         const withoutNotes = store.query('textsWithoutNotes', { key });
         lackingNotes.delete(key);
-        if (await save({ key, contents, problems: problemsOf(key) }, withoutNotes))
+        if (await save({ key, contents, problems: problemsOf(key), report: warningOf(file) }, withoutNotes))
             unsaved.delete(key);
         else unsaved.add(key);
     }
@@ -73,8 +78,10 @@ export async function openFiles(store: Store, chosen: Chosen[]): Promise<string[
         if (error instanceof DOMException) return [UNREADABLE];
         throw error;
     }
-    for (const { key } of result.opened)
+    for (const { key } of result.opened) {
         problemsByKey.set(key, store.query('checkOwnFile', { key }));
+        reportsByKey.delete(key);
+    }
     await keepCopies(store, result);
     const { opened, errors, advice } = result;
     const [first] = opened;
@@ -102,6 +109,7 @@ export async function reconvertDeck(store: Store, { key, id, deck, tool, topic }
     try {
         const result = await openInEngine(store, selection, id, { deck, tool, topic });
         problemsByKey.set(key, store.query('checkOwnFile', { key }));
+        reportsByKey.delete(key);
         await keepCopies(store, result);
         if (result.errors[0]) store.complain(result.errors[0]);
         else store.tell(result.notice);
@@ -126,9 +134,10 @@ export async function keepLecture(store: Store, files: File[], id = ''): Promise
 /** Opens the saved files that this tab does not have yet. */
 export async function restoreOwnFiles(store: Store): Promise<void> {
     for (const saved of await loadSaved()) {
-        const { key, problems = [] } = saved;
+        const { key, problems = [], report = '' } = saved;
         if (store.query('ownFiles', {}).some((file) => file.key === key)) continue;
         problemsByKey.set(key, problems);
+        reportsByKey.set(key, report);
         const complete = contentsWithNotes(saved);
         if (!complete) lackingNotes.add(key);
         const contents = complete ?? saved.contents;

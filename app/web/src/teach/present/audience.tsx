@@ -116,8 +116,8 @@ function useHost(view: PresentView, source: Source): Host {
         for (const id of ['clearPen', 'fit']) host.act({ kind: 'command', id });
     }, [host, view.slideVersion, ...view.size]);
     useLayoutEffect(() => {
-        // A slide keeps its layout when a bar or panel opens. A live run fills the remaining space.
-        const area = document.querySelector(view.isLive ? '.present-column' : '.app');
+        // A slide keeps its layout when a panel opens.
+        const area = document.querySelector('.app');
         const observer = new ResizeObserver(([entry]) => {
             if (!entry || store.view.kind !== 'present') return;
             const { width, height } = entry.contentRect;
@@ -127,7 +127,7 @@ function useHost(view: PresentView, source: Source): Host {
         return () => {
             observer.disconnect();
         };
-    }, [store, source, view.isLive]);
+    }, [store, source]);
     useLayoutEffect(() => {
         host.publish();
     });
@@ -165,8 +165,6 @@ export function Audience({
             aria-busy={view.isAnimating}
         >
             <h1 class="unseen">{view.title}</h1>
-            {!setUp && view.mode === 'whatIf' && <WhatIfBar show={show} run={run} />}
-            <SlidePrompt view={view} />
             {setUp && (
                 <div class="what-if-bar set-up">
                     <SetUpTools setUp={setUp} />
@@ -174,6 +172,10 @@ export function Audience({
             )}
             <div class="present-body">
                 <div class="present-column">
+                    <div class="present-bars">
+                        {!setUp && view.mode === 'whatIf' && <WhatIfBar show={show} run={run} />}
+                        <SlidePrompt view={view} />
+                    </div>
                     <Slide show={show} onUpdate={host.forwardDiagram} />
                     {!setUp && (
                         <Toolbar

@@ -27,7 +27,7 @@ export function useBookmark(view: PresentView): void {
         const save = () => {
             if (store.view.kind !== 'present' || currentLink() !== link) return;
             const presentation = store.query('presentationBookmark', {});
-            bookmarks.set(link, presentation);
+            bookmarks.set(link, { ...presentation, isBlack: false });
             replaceEntry(
                 { presentation },
                 view.slideName ? `${link}?slide=${view.slideName}` : link,
@@ -38,5 +38,5 @@ export function useBookmark(view: PresentView): void {
         return () => {
             clearInterval(timer);
         };
-    }, [store, link, view.slideName, view.slideVersion, JSON.stringify(view.votes), pausedRun]);
+    }, [store, link, view.slideName, view.slideVersion, view.isBlack, JSON.stringify(view.votes), pausedRun]);
 }

@@ -57,7 +57,6 @@ function PlayButton({ show: { view }, run }: ControlProps) {
 
 export function CommonTools({ show, run }: ControlProps) {
     const { view, tools } = show;
-    const hasSlides = view.count > 0;
     const unit = view.mode === 'slide' ? 'slide' : 'milestone';
     return (
         <>
@@ -67,7 +66,7 @@ export function CommonTools({ show, run }: ControlProps) {
                 class="slide-position"
                 title="Go to slide"
                 aria-haspopup="dialog"
-                disabled={!hasSlides}
+                disabled={show.slides.length === 0}
                 onClick={() => {
                     run('slides');
                 }}
@@ -90,7 +89,7 @@ export function CommonTools({ show, run }: ControlProps) {
                     {label}
                 </button>
             ))}
-            <Tool id="whatIf" label="What if" run={run} isOn={view.sandbox !== undefined} />
+            <Tool id="whatIf" label={view.mode === 'slide' ? 'What if' : 'Settings'} run={run} isOn={view.sandbox !== undefined} />
             <Tool id="pen" icon="pen" label="Pen" run={run} isOn={tools.hasPen} />
             {tools.strokes.length > 0 && <Tool id="clearPen" label="Erase" run={run} />}
             {tools.zoom && <Tool id="fit" label="Zoom to fit" run={run} />}
@@ -226,7 +225,7 @@ export function VoteEntry({ votes }: { votes: Votes }) {
 }
 
 export function SlideChooser({
-    show: { slides, view },
+    show: { slides },
     onChoose,
 }: {
     show: Show;
@@ -234,7 +233,7 @@ export function SlideChooser({
 }) {
     const { send } = useStore();
     const list = useRef<HTMLOListElement>(null);
-    const current = slides.filter(({ number }) => number <= view.number).at(-1)?.number;
+    const current = slides.findIndex(({ isCurrent }) => isCurrent);
     useEffect(() => {
         const entry = list.current?.querySelector<HTMLElement>('[aria-current=true]');
         entry?.scrollIntoView({ block: 'center' });
@@ -242,18 +241,18 @@ export function SlideChooser({
     }, [current]);
     return (
         <ol ref={list} class="plain slide-list" aria-label="Slides">
-            {slides.map(({ number, title }) => (
-                <li key={number}>
+            {slides.map(({ number, title, isScenario, isCurrent }, index) => (
+                <li key={index}>
                     <button
                         type="button"
                         class="entry"
-                        aria-current={number === current}
+                        aria-current={isCurrent}
                         onClick={() => {
                             onChoose?.();
-                            send({ call: 'goToSlide', number });
+                            send({ call: 'openSlideEntry', index });
                         }}
                     >
-                        <span>{number || ''}</span> {title}
+                        <span>{number}</span> {isScenario ? `Scenario: ${title}` : title}
                     </button>
                 </li>
             ))}

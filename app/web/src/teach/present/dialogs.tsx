@@ -60,7 +60,7 @@ export function useCommands(show: Show, showPresenter: () => boolean): [Run, VNo
         setOpened('');
     };
     const run: Run = (id, digit = -1) => {
-        if (id === 'slides' && show.view.count === 0) return;
+        if (id === 'slides' && show.slides.length === 0) return;
         setOpened(id in dialogs ? id : id === 'notes' && !showPresenter() ? 'blocked' : '');
         if (id === 'copySlide') exportSlide(store, show, 'clipboard');
         else if (!(id in dialogs) && id !== 'notes') show.act({ kind: 'command', id, digit });

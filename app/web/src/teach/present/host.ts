@@ -59,7 +59,7 @@ export class Host {
             view,
             source: this.source,
             page: this.page(view.pageVersion),
-            slides: this.slides(view.count),
+            slides: this.slides([view.count, view.position, view.pageVersion].join()),
             form: this.store.form,
             tools: this.tools,
         };

@@ -91,7 +91,7 @@ function PresenterView({ show }: { show: PresenterState & Show }) {
                 <Notes
                     key={view.number}
                     details={details}
-                    isFirst={view.number === show.slides[0]?.number}
+                    isFirst={view.count > 0 && show.slides[0]?.isCurrent === true}
                 />
             </div>
             {panel ? (
@@ -101,7 +101,7 @@ function PresenterView({ show }: { show: PresenterState & Show }) {
                     <h2 class="caps">Next</h2>
                     {details.next && <SlidePicture picture={details.next} view={view} />}
                     <p class="next-text">{details.nextText}</p>
-                    {view.count > 0 && <SlideChooser show={show} />}
+                    <SlideChooser show={show} />
                 </section>
             )}
             <div class="present-tools" role="group" aria-label="Presentation">

@@ -8,8 +8,9 @@ import { PredictionCard } from './prediction';
 import type { Area, Picture, Point, PresentView, Show } from './protocol';
 
 const SPOTLIGHT_RADIUS = 115;
-// The strip at the bottom that app/slides/placement.cpp leaves to a slide's footer.
-const FOOTER_HEIGHT = 54;
+// The strips that app/slides/placement.cpp keeps free of any diagram.
+const TITLE_HEIGHT = 58;
+const FOOTER_HEIGHT = 44;
 
 export const letterOf = (choice: number) => String.fromCharCode('A'.charCodeAt(0) + choice);
 
@@ -105,7 +106,8 @@ export function Slide({ show, onUpdate }: SlideProps) {
     };
     const shape = {
         '--slide-ratio': String(width / height),
-        '--footer-share': String(view.isLive ? 0 : FOOTER_HEIGHT / height),
+        '--title-share': String(TITLE_HEIGHT / height),
+        '--footer-share': String(FOOTER_HEIGHT / height),
     };
     return (
         <div class={`slide-frame ${tools.zoom ? 'zoomed' : ''}`} {...gestures}>

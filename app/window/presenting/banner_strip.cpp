@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "window/presenting/banner_strip.h"
+
+#include <QEvent>
+#include <algorithm>
+
+#include "window/widgets/notice_area.h"
+#include "window/widgets/roles.h"
+
+namespace lockstep::window {
+
+BannerStrip::BannerStrip(const std::vector<QWidget*>& banners, QWidget* parent)
+    : QWidget(parent), banners_(banners), area_(new NoticeArea(*columnIn(this), 0, banners)) {
+    layout()->setAlignment(Qt::AlignTop);
+    area_->installEventFilter(this);
+    for (QWidget* banner : banners_) {
+        const QMargins margins = banner->layout()->contentsMargins();
+        banner->layout()->setContentsMargins(margins.left(), 1, margins.right(), 1);
+        banner->installEventFilter(this);
+    }
+}
+
+void BannerStrip::coverTitle(QSize size) {
+    for (QWidget* banner : banners_)
+        banner->setMinimumHeight(size.height());
+    resize(size.width(), height());
+    fit();
+}
+
+void BannerStrip::fit() {
+    const auto first = std::ranges::find(banners_, false, &QWidget::isHidden);
+    resize(width(), first == banners_.end() ? 0 : std::min((*first)->height(), area_->height()));
+}
+
+bool BannerStrip::eventFilter(QObject* watched, QEvent* event) {
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Resize || type == QEvent::ShowToParent || type == QEvent::HideToParent)
+        fit();
+    return QWidget::eventFilter(watched, event);
+}
+
+}  // namespace lockstep::window
