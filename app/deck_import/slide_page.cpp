@@ -306,8 +306,6 @@ private:
     void writeColumns() {
         const std::size_t middle = firstColumn_ + (columnCount_ + 1) / 2;
         const std::size_t end = firstColumn_ + columnCount_;
-        if (firstColumn_ > 0)
-            options_.report(lineOf(0), "moved the text above the columns into the left column");
         if (regions_[firstColumn_].place.isPaired) {
             std::vector<SlideRegion> cells;
             for (const std::size_t start : {firstColumn_, firstColumn_ + 1})
@@ -318,11 +316,13 @@ private:
         if (columnCount_ > 2)
             options_.report(lineOf(firstColumn_), "rearranged a grid as two columns");
         page_.layout = "columns";
-        page_.markdown = joinBlocks(blocksBetween(0, middle)) + "\n\n***\n\n" +
-                         joinBlocks(blocksBetween(middle, end));
-        if (end == regions_.size()) return;
-        options_.report(lineOf(end), "moved the text below the columns into the right column");
-        page_.markdown += "\n\n***\n\n" + joinBlocks(blocksBetween(end, regions_.size()));
+        std::vector<std::string> sections{joinBlocks(blocksBetween(firstColumn_, middle)),
+                                          joinBlocks(blocksBetween(middle, end))};
+        if (firstColumn_ > 0 || end < regions_.size())
+            sections.push_back(joinBlocks(blocksBetween(end, regions_.size())));
+        if (firstColumn_ > 0)
+            sections.insert(sections.begin(), joinBlocks(blocksBetween(0, firstColumn_)));
+        page_.markdown = stripped(text::join(sections, "\n\n***\n\n"), "\n");
     }
 
     const SourceSlide& slide_;

@@ -22,6 +22,7 @@ add_library(lockstep_slides STATIC
     summary_diagram.cpp
     table_layout.cpp
     text_column.cpp
+    two_columns.cpp
     unseen_way.cpp
     uses.cpp
     way.cpp

@@ -15,6 +15,7 @@
 #include "lesson/images.h"
 #include "lesson/markdown_nodes.h"
 #include "slides/cue_slides.h"
+#include "slides/two_columns.h"
 
 namespace lockstep::slides {
 namespace {
@@ -28,7 +29,6 @@ constexpr double minTitlePoints = 27;
 constexpr double footerPoints = 16;
 constexpr double titleLeading = 1.15;
 constexpr double narrowColumnWidth = 420;
-constexpr double columnGap = 48;
 constexpr double untitledTop = 56;
 
 std::vector<Block> without(std::vector<Block> blocks, Block::Kind kind) {
@@ -76,12 +76,6 @@ std::optional<lesson::Node> takeFirstImage(std::vector<lesson::Node>& nodes) {
 }
 
 // These marks are revealed after this many key presses for the others.
-void delayReveals(std::vector<drawing::Mark>& marks, std::size_t steps) {
-    for (drawing::Mark& mark : marks)
-        if (const std::size_t step = revealStepOf(mark); step > 0)
-            mark.of = {drawing::revealStepKind, step + steps};
-}
-
 // A title at the largest size, up to `points`, at which it fits. Its last baseline never moves.
 std::optional<drawing::Mark> fitTitle(const std::string& title, const drawing::Rect& area,
                                       double points = titlePoints) {
@@ -259,27 +253,6 @@ std::vector<Figure> PageLayout::layOutPoll(const std::vector<Block>& blocks,
     return pages;
 }
 
-// The left column's items are revealed before the right column's.
-std::vector<Figure> PageLayout::layOutColumns(const std::vector<Block>& blocks,
-                                              const drawing::Rect& area, const ColumnStyle& style) {
-    const auto rule = std::find_if(blocks.begin(), blocks.end(), [](const Block& block) {
-        return block.nodes.size() == 1 && block.nodes[0].kind == lesson::NodeKind::rule;
-    });
-    if (rule == blocks.end()) return column_.layOut(blocks, area, style);
-    drawing::Rect first{area.x, area.y, (area.width - columnGap) / 2, area.height};
-    drawing::Rect second = moved(first, {first.width + columnGap, 0});
-    const std::vector<Block> leading(blocks.begin(), rule);
-    if (drawing::isRightToLeft(plainText(leading))) std::swap(first, second);
-    std::vector<Figure> pages = column_.layOut(leading, first, style);
-    std::vector<Figure> others = column_.layOut({rule + 1, blocks.end()}, second, style);
-    pages.resize(std::max(pages.size(), others.size()));
-    for (std::size_t i = 0; i < others.size(); ++i) {
-        delayReveals(others[i].marks, revealStepCount(pages[i]));
-        pages[i].marks.insert(pages[i].marks.end(), others[i].marks.begin(), others[i].marks.end());
-    }
-    return pages;
-}
-
 // The image takes up to half of the width, and stays beside every page of the text.
 std::vector<Figure> PageLayout::layOutSideImage(std::vector<Block> blocks,
                                                 const drawing::Rect& area, const ColumnStyle& style,
@@ -311,7 +284,7 @@ std::vector<Figure> PageLayout::layOutBody(const Slide& slide, const std::vector
     if (slide.view.isUntitled && !slide.hasDiagram())
         area = {area.x, untitledTop, area.width, area.bottom() - untitledTop};
     if (isPoll(blocks)) return layOutPoll(blocks, area, style.points);
-    if (slide.layout == SlideLayout::columns) return layOutColumns(blocks, area, style);
+    if (slide.layout == SlideLayout::columns) return layOutColumns(column_, blocks, area, style);
     if (lesson::needsImage(slide.layout))
         return layOutSideImage(blocks, area, style, slide.layout == SlideLayout::imageLeft);
     return column_.layOut(blocks, area, style);

@@ -33,8 +33,6 @@ private:
     std::vector<drawing::Figure> layOutFullImage(const Slide& slide);
     std::vector<drawing::Figure> layOutPoll(const std::vector<Block>& blocks,
                                             const drawing::Rect& area, double points);
-    std::vector<drawing::Figure> layOutColumns(const std::vector<Block>& blocks,
-                                               const drawing::Rect& area, const ColumnStyle& style);
     std::vector<drawing::Figure> layOutSideImage(std::vector<Block> blocks,
                                                  const drawing::Rect& area,
                                                  const ColumnStyle& style, bool isLeft);

@@ -137,6 +137,9 @@ TEST_F(DeckContent, SlotsKeepTheirRolesInAnyOrder) {
     EXPECT_THAT(convertSlidev("layout: two-cols-header",
                               "::bottom::\nz\n\n::right::\nr\n\n::left::\nl\n\n::default::\n# T\n"),
                 HasSubstr("## T\n\n```view\nlayout: columns\n```\n\nl\n\n***\n\nr\n\n***\n\nz\n"));
+    EXPECT_THAT(
+        convertSlidev("layout: two-cols-header", "# T\n\na\n\n::left::\nl\n\n::right::\nr\n"),
+        HasSubstr("layout: columns\n```\n\na\n\n***\n\nl\n\n***\n\nr\n\n***\n"));
     EXPECT_THAT(convertSlidev("layout: default",
                               "# T\n\n<Card>\n<template #title>\n\nc\n\n</template>\n</Card>\n"),
                 HasSubstr("## T\n"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gmock/gmock.h>
 
+#include "drawing/bounds.h"
 #include "drawing/legibility.h"
 #include "drawing/reveal_step.h"
 #include "drawing/slide_page.h"
@@ -172,6 +173,37 @@ TEST_F(SlideLayouts, ColumnsShareAPageAndAreRevealedFromLeftToRight) {
     EXPECT_GT(right.x, drawing::slideSize.width / 2);
     EXPECT_EQ(bodyRuns(revealedPage(pages[0], 1)).back().words, "a");
     EXPECT_EQ(revealStepCount(pages[0]), 2U);
+}
+
+TEST_F(SlideLayouts, TextAboveAndBelowTheColumnsSpansBoth) {
+    const std::string wide = "A line of text that is much too long for one of the two columns.";
+    const auto pages =
+        pagesWith("layout: columns", wide + "\n\n***\n\n- a\n\n***\n\n- b\n- c\n\n***\n\n" + wide);
+    ASSERT_EQ(pages.size(), 1U);
+    const auto placeOf = [&](int text) {
+        return boundsOf(*findMark(pages[0], "slide-text/" + std::to_string(text)));
+    };
+    EXPECT_GT(placeOf(1).right(), placeOf(3).x);
+    EXPECT_GT(placeOf(2).y, placeOf(1).bottom());
+    EXPECT_EQ(placeOf(2).y, placeOf(3).y);
+    EXPECT_GT(placeOf(4).y, placeOf(3).bottom());
+    EXPECT_EQ(placeOf(4).x, placeOf(1).x);
+    EXPECT_EQ(placeOf(4).width, placeOf(1).width);
+}
+
+TEST_F(SlideLayouts, LongTextAroundTheColumnsContinuesOnFurtherPagesAndStaysOnThem) {
+    for (const int count : {3, 6, 9, 20}) {
+        const auto pages =
+            pagesWith("layout: columns", items(count) + "\n\n***\n\n" + items(count) +
+                                             "\n\n***\n\nright\n\n***\n\n" + items(count));
+        std::size_t runs = 0;
+        for (const drawing::Figure& page : pages) {
+            runs += bodyRuns(page).size();
+            for (const drawing::Text& run : bodyRuns(page))
+                EXPECT_LE(run.at.y, bodyArea(page.size).bottom()) << count;
+        }
+        EXPECT_GE(runs, 3U * count + 1);
+    }
 }
 
 TEST_F(SlideLayouts, ASideImageKeepsItsSizeHoweverLongTheTextIs) {
