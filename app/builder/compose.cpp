@@ -216,8 +216,9 @@ private:
     std::vector<figures::LegendItem> withStartingState(
         std::vector<figures::LegendItem> legend) const {
         if (!startingState_.empty())
-            legend.insert(legend.begin(), figures::LegendItem{startingState_});
-        if (!givenRules_.empty()) legend.insert(legend.begin(), figures::LegendItem{givenRules_});
+            legend.insert(legend.begin(), figures::LegendItem{"starting-state", startingState_});
+        if (!givenRules_.empty())
+            legend.insert(legend.begin(), figures::LegendItem{"rules", givenRules_});
         return legend;
     }
 

@@ -41,6 +41,7 @@ struct PlacedCallout {
 
 // A text that belongs to no frame, such as an entry of the legend.
 struct PlacedNote {
+    std::string key;  // in Document::wording
     std::string generated;
     std::string text;
     drawing::Rect area;

@@ -69,11 +69,30 @@ void offerOneSpaceTimeDiagram(std::vector<PanelOption>& panels) {
     panels.erase(general);
 }
 
+// Replaces each generated text that names a note by the note's key, which survives our rewording.
+void keyWordingById(Document& document, const figures::TopicFigures& topic) {
+    const auto isByText = [](const auto& entry) { return !isNoteKey(entry.first); };
+    for (const auto list : {&Document::wording, &Document::worksheetWording}) {
+        if (std::ranges::none_of(document.*list, isByText)) continue;
+        Document plain = document;
+        (plain.*list).clear();  // a hidden note would not be listed
+        plain.showsLegend = true;
+        plain.isWorksheet = list == &Document::worksheetWording;
+        for (const PlacedNote& note : compose(plain, topic).notes) {
+            if (auto entry = (document.*list).extract(note.generated)) {
+                entry.key() = note.key;
+                (document.*list).insert(std::move(entry));
+            }
+        }
+    }
+}
+
 }  // namespace
 
 BuilderController::BuilderController(Document document, const figures::TopicFigures& topic)
     : topic_(topic), state_{std::move(document)} {
     letterEvents(state_.document);
+    keyWordingById(state_.document, topic);
     state_.labels = state_.document.run->setup().scenario.labels;
     markSaved();
 }

@@ -85,7 +85,7 @@ struct Document {
     bool notesOmissions = true;
     bool showsOnlyCauses = false;  // a space-time diagram has only what "Why?" selects
     bool outlinesQuorums = false;
-    // For the legend and the either/or arrows, by their generated text. A worksheet has its own,
+    // For the legend and the either/or arrows, by PlacedNote::key. A worksheet has its own,
     // because the solution's may give an answer away.
     Wording wording = {};
     Wording worksheetWording = {};

@@ -58,13 +58,14 @@ void addForkArrows(Composition& page, const std::vector<Fork>& forks, const Fram
             mark.add("line-" + key, path, stroked(Ink::muted, 1.1));
             mark.add("head-" + key, drawing::arrowHead({to, bottom - 3}, {0, 1}, 6, 5.5),
                      filled(Ink::muted));
-            const std::string word = outcome == fork.outcomes.front() ? "either" : "or";
-            const std::string shown = reworded(word, wording);
-            if (shown.empty()) continue;
-            const drawing::Part& label =
-                mark.label("word-" + key, shown, {to + 7, top + 10}, drawing::size::small,
-                           drawing::Weight::semibold, Ink::muted, drawing::Anchor::start);
-            page.notes.push_back({word, shown, boundsOf(label)});
+            PlacedNote note = outcome == fork.outcomes.front()
+                                  ? rewordedNote("fork/first", "either", wording)
+                                  : rewordedNote("fork/other", "or", wording);
+            if (note.text.empty()) continue;
+            note.area = boundsOf(mark.label("word-" + key, note.text, {to + 7, top + 10},
+                                            drawing::size::small, drawing::Weight::semibold,
+                                            Ink::muted, drawing::Anchor::start));
+            page.notes.push_back(std::move(note));
         }
         top += forkHeight;
     }

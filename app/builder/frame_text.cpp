@@ -39,10 +39,15 @@ std::vector<lesson::Node> captionNodes(std::string_view caption) {
     return {paragraph};
 }
 
+PlacedNote legendNote(const figures::LegendItem& item, const Wording& wording) {
+    return rewordedNote("legend/" + item.id, item.text, wording);
+}
+
 std::vector<figures::LegendRowLine> layOutLegend(const std::vector<figures::LegendItem>& legend,
                                                  const Wording& wording, double width) {
-    return figures::layOutLegendRow(
-        legend, width, [&](const std::string& text) { return reworded(text, wording); });
+    return figures::layOutLegendRow(legend, width, [&](const figures::LegendItem& item) {
+        return legendNote(item, wording).text;
+    });
 }
 
 }  // namespace
@@ -109,8 +114,14 @@ std::string withoutMarkup(const std::string& caption) {
     return lesson::plainText(captionNodes(caption));
 }
 
-std::string reworded(const std::string& generated, const Wording& wording) {
-    return wording.contains(generated) ? wording.at(generated) : generated;
+bool isNoteKey(std::string_view key) {
+    return key.starts_with("legend/") || key.starts_with("fork/");
+}
+
+PlacedNote rewordedNote(const std::string& key, const std::string& generated,
+                        const Wording& wording) {
+    const auto own = wording.find(wording.contains(key) ? key : generated);
+    return {key, generated, own == wording.end() ? generated : own->second, {}};
 }
 
 void mergeLegend(std::vector<figures::LegendItem>& legend,
@@ -133,7 +144,7 @@ void addLegend(Composition& page, const std::vector<figures::LegendItem>& legend
     std::size_t number = 0;
     for (const figures::LegendRowLine& line : layOutLegend(legend, wording, width)) {
         const drawing::Mark& mark = figures::addLegendRowLine(page.figure, ++number, line, corner);
-        page.notes.push_back({line.item->text, reworded(line.item->text, wording), boundsOf(mark)});
+        page.notes.emplace_back(legendNote(*line.item, wording)).area = boundsOf(mark);
     }
 }
 

@@ -18,7 +18,10 @@ TextBlock headingBlock(const std::string& label, const std::string& heading, dou
 // Everything but **bold** is literal.
 TextBlock captionBlock(const std::string& caption, double width);
 std::string withoutMarkup(const std::string& caption);
-std::string reworded(const std::string& generated, const Wording& wording);
+bool isNoteKey(std::string_view key);
+// A handwritten figure may name a note by its generated text instead of its key.
+PlacedNote rewordedNote(const std::string& key, const std::string& generated,
+                        const Wording& wording);
 
 // Adds the items that the legend does not have yet, with sentences before symbols.
 void mergeLegend(std::vector<figures::LegendItem>& legend,

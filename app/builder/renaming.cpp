@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "builder/frame_text.h"
 #include "builder/stock_text.h"
 #include "figures/frame_traits.h"
 #include "figures/header_edits.h"
@@ -66,7 +67,7 @@ bool replaceNames(Document& document, const Labels& replacements) {
     for (Wording* wording : {&document.wording, &document.worksheetWording}) {
         for (const auto& [generated, own] : std::exchange(*wording, {})) {
             std::string key = generated;
-            replaceNames(key, replacements);
+            if (!isNoteKey(key)) replaceNames(key, replacements);
             texts.push_back(&wording->emplace(key, own).first->second);
         }
     }

@@ -158,7 +158,7 @@ std::vector<Target> targetsOf(const BuilderController& controller) {
     for (std::size_t i = 0; i < composition.notes.size(); ++i) {
         const PlacedNote& note = composition.notes[i];
         targets.push_back({Kind::note, 0, i, note.area, "Label: " + note.text});
-        targets.back().key = note.generated;
+        targets.back().key = note.key;
     }
     std::erase_if(targets, [](const Target& target) { return target.area.isEmpty(); });
     return targets;

@@ -137,7 +137,7 @@ Form noteForm(BuilderController& controller, const PlacedNote& note) {
         std::string error = typedLengthError(values[0], maxTypedFrameText);
         if (!error.empty()) return error;
         controller.edit(
-            [&](Document& next) { (next.*controller.shownWording())[note.generated] = values[0]; });
+            [&](Document& next) { (next.*controller.shownWording())[note.key] = values[0]; });
         return error;
     };
     return editorForm("Label", {lineField("Text", note.text)}, apply,

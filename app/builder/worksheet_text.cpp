@@ -265,7 +265,7 @@ void migrateStartingStateWording(Document& document) {
     const Setup& setup = document.run->setup();
     for (Wording* wording : {&document.wording, &document.worksheetWording}) {
         if (auto entry = wording->extract(releasedStartingState(setup))) {
-            entry.key() = text::join(describeGivens(setup), " ");
+            entry.key() = "legend/starting-state";
             wording->insert(std::move(entry));
         }
     }

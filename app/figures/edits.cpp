@@ -132,7 +132,7 @@ const char* hideableNoun(std::string_view kind) {
     return "item";
 }
 
-std::vector<std::string> omissionNotes(const std::set<std::string>& hidden, const Moment& moment) {
+std::vector<LegendItem> omissionNotes(const std::set<std::string>& hidden, const Moment& moment) {
     std::vector<std::string> names;
     std::vector<std::string> kinds;
     for (const HideChoice& choice : hideableNames(moment))
@@ -141,8 +141,8 @@ std::vector<std::string> omissionNotes(const std::set<std::string>& hidden, cons
     if (hidden.contains("lane/client")) names.emplace_back("the client");
     std::string list = text::join(names, ", ");
     if (!kinds.empty()) list += (list.empty() ? "" : "; ") + text::join(kinds, ", ") + " messages";
-    std::vector<std::string> notes;
-    if (!list.empty()) notes.push_back("Not shown: " + list + '.');
+    std::vector<LegendItem> notes;
+    if (!list.empty()) notes.emplace_back("hidden", "Not shown: " + list + '.');
     bool hasMessages = false;
     bool hasDetails = hidden.contains("earlier") || hidden.contains("omitted");
     for (const std::string& key : hidden) {
@@ -153,9 +153,9 @@ std::vector<std::string> omissionNotes(const std::set<std::string>& hidden, cons
         (hideableNoun(kind) == std::string_view("message") ? hasMessages : hasDetails) = true;
     }
     if (hasMessages)
-        notes.emplace_back(kinds.empty() ? "Some messages are not shown."
-                                         : "Some other messages are not shown.");
-    if (hasDetails) notes.emplace_back("Some details are not shown.");
+        notes.emplace_back("hidden-messages", kinds.empty() ? "Some messages are not shown."
+                                                            : "Some other messages are not shown.");
+    if (hasDetails) notes.emplace_back("hidden-details", "Some details are not shown.");
     return notes;
 }
 
@@ -189,8 +189,8 @@ void applyEdits(Diagram& diagram, const std::shared_ptr<const Edits>& edits) {
     for (Panel& panel : diagram.panels) {
         for (LegendItem& item : panel.frame.legend)
             renumberBallots(item.text, none, *edits);
-        for (const std::string& note : edits->omissions)
-            panel.frame.legend.push_back({note});
+        for (const LegendItem& note : edits->omissions)
+            panel.frame.legend.push_back(note);
         if (!panel.draw) continue;
         panel.draw = [edits, draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
             draw(figure, area);
@@ -287,7 +287,9 @@ void unifyNotation(Figure& figure, const Moment& moment) {
 }
 
 Panel omissionsPanel(const Edits& edits) {
-    const std::string note = text::join(edits.omissions, " ");
+    std::string note;
+    for (const LegendItem& item : edits.omissions)
+        note += (note.empty() ? "" : " ") + item.text;
     const auto draw = [note](Figure& figure, const Rect& area) {
         addMark(figure, "omissions", Role::note, {area.x, area.center().y}, note)
             .label("text", elided(note, area.width, size::small), {}, size::small, Weight::regular,

@@ -36,7 +36,7 @@ struct Edits {
         int stride = 1;  // from round to round
     };
     std::vector<BallotOwner> ballotOwners = {};
-    std::vector<std::string> omissions = {};  // "Not shown: S4."
+    std::vector<LegendItem> omissions = {};  // "Not shown: S4."
 };
 
 // For ViewState::edits: adds the items that the hidden kinds and nodes stand for at this moment.

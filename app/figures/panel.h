@@ -39,8 +39,21 @@ enum class PanelKind : std::uint8_t {
 
 // One item of the single line that explains a figure's symbols.
 struct LegendItem {
+    using Icon = std::function<void(drawing::Mark&)>;
+
+    LegendItem() = default;
+    LegendItem(std::string itemId, std::string words, Icon drawIcon = {})
+        : id(std::move(itemId)), text(std::move(words)), icon(std::move(drawIcon)) {}
+
+    std::string id;    // saved figures store an author's wording under it, so it never changes
     std::string text;  // "committed"; without an icon, a sentence: "Each entry shows its term."
-    std::function<void(drawing::Mark&)> icon = {};  // at most 18 by 14, around the mark's place
+    Icon icon;         // at most 18 by 14, around the mark's place
+};
+
+// The id and the text of an item whose icon the kit draws.
+struct LegendName {
+    const char* id = "";
+    const char* text = "";
 };
 
 using DrawPanel = std::function<void(drawing::Figure&, const drawing::Rect&)>;

@@ -155,7 +155,7 @@ Panel clusterPanel(Moment moment) {
 }
 
 Panel plainFrame(const Moment& moment, const ViewState& view) {
-    CardGraph cluster{.graph = {{}}, .legend = {{"Each card shows a server's state."}}};
+    CardGraph cluster{.graph = {{}}, .legend = {{"cards", "Each card shows a server's state."}}};
     cluster.tiers.resize(1);
     for (const NodeGraph::Node& node : plainGraph(*moment.after, {0, 0, 720, 490}).nodes) {
         cluster.graph.nodes.push_back({node.name, node.label, node.server, node.machine});

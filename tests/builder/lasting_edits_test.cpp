@@ -6,7 +6,10 @@
 
 #include "base/text.h"
 #include "builder/document_file.h"
+#include "builder/gallery.h"
 #include "builder/preview_input.h"
+#include "builder/sources.h"
+#include "builder/text_forms.h"
 
 namespace lockstep::builder {
 namespace {
@@ -151,6 +154,41 @@ TEST_F(LastingEdits, TabGoesThroughEachNameOnce) {
         ASSERT_EQ(popup.form->submit({"new " + renamed.back()}, 0).error, "");
     }
     EXPECT_THAT(renamed, ::testing::UnorderedElementsAre("A", "B", "C", "e1", "e2"));
+}
+
+TEST_F(LastingEdits, AStoredLegendIsKeyedByIdOnceItIsOpened) {
+    open(
+        "---\npanels: [cluster]\nwording: [{item: follower, text: backup}, {item: Gone, text: x}]\n"
+        "frames: [{at: end}]\n---\ntopic raft\n");
+    const Wording expected{{"legend/follower", "backup"}, {"Gone", "x"}};
+    EXPECT_EQ(editor->document().wording, expected);
+    open(writeDocument(editor->document()));
+    EXPECT_EQ(editor->composition().notes.at(0).text, "backup");
+}
+
+TEST_F(LastingEdits, ARewordedLegendSurvivesAChangeOfItsGeneratedText) {
+    const std::string header = "---\npanels: [logs]\nframes: [{at: end}]\n---\ntopic raft\n";
+    open(header + "given S1 log=1 term=1\n");
+    const PlacedNote before = editor->composition().notes.at(0);
+    ASSERT_EQ(noteForm(*editor, before).submit({"My own words"}, 0).error, "");
+    editor->replaceRun(read(header + "given S2 log=1,1 term=2\n").run);
+    const PlacedNote after = editor->composition().notes.at(0);
+    EXPECT_NE(after.generated, before.generated);
+    EXPECT_EQ(after.text, "My own words");
+}
+
+TEST_F(LastingEdits, NoTwoNotesOfAStandardFigureShareAKey) {
+    for (const GalleryEntry& entry : gallery()) {
+        std::string error;
+        const Document document = openDocument(entry, topics, error).value();
+        std::map<std::string, std::string> texts;
+        for (const PlacedNote& note :
+             compose(document, *drawn.find(document.run->topic().info().id)).notes) {
+            EXPECT_THAT(note.key, ::testing::MatchesRegex("(legend|fork)/.+"));
+            EXPECT_EQ(texts.emplace(note.key, note.generated).first->second, note.generated)
+                << entry.id;
+        }
+    }
 }
 
 TEST_F(LastingEdits, AThreeFrameRingWorksheetHasABlankForEachKey) {

@@ -27,16 +27,18 @@ Panel framePanel(const ScenePointer& scene) {
                   {fixed + tray, std::min(36 * rows, 100 + 14 * rows)}}},
                 drawScene(scene, addServersPanel)};
     std::vector<LegendItem>& legend = panel.frame.legend;
-    legend.push_back({"LB is the load balancer."});
+    legend.push_back({"balancer", "LB is the load balancer."});
     if (view.needs.blanks) return panel;
-    legend.push_back({"open request",
+    legend.push_back({"open-request", "open request",
                       shapeIcon(Circle{{}, 6}, outlined(Ink::follower.soft(), Ink::follower, 1))});
-    if (scene->plan.probes.seconds > 0) legend.push_back({"Badges show the last health checks."});
+    if (scene->plan.probes.seconds > 0)
+        legend.push_back({"health-checks", "Badges show the last health checks."});
     const Path link = segment({-9, 0}, {9, 0});
-    if (scene->winner) legend.push_back({"picked", shapeIcon(link, stroked(Ink::accent, 2.6))});
+    if (scene->winner)
+        legend.push_back({"picked", "picked", shapeIcon(link, stroked(Ink::accent, 2.6))});
     if (scene->winner && samples(scene->after.settings.policy))
         legend.push_back(
-            {"also sampled", shapeIcon(link, stroked(Ink::accent, 1.8, Dash::dashed))});
+            {"sampled", "also sampled", shapeIcon(link, stroked(Ink::accent, 1.8, Dash::dashed))});
     return panel;
 }
 

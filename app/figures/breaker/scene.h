@@ -108,6 +108,7 @@ struct Outcome {
     const char* word;
     Ink ink;
     TokenLook::Badge badge;
+    const char* id;
 };
 Outcome outcomeOf(Kind kind);
 ItemId tokenId(core::CallNumber call);

@@ -30,15 +30,15 @@ void addSwitch(Mark& mark, double lift, Paint paint, Point at, double width) {
 
 Outcome outcomeOf(Kind kind) {
     switch (kind) {
-        case Kind::rejected: return {"rejected", Ink::down, Badge::minus};
-        case Kind::starved: return {"no thread", Ink::down, Badge::minus};
-        case Kind::succeeded: return {"success", Ink::yes, Badge::check};
-        case Kind::slow: return {"slow", Ink::candidate, Badge::none};
-        case Kind::failed: return {"failed", Ink::no, Badge::cross};
-        case Kind::timedOut: return {"timeout", Ink::no, Badge::cross};
-        case Kind::overloaded: return {"overload", Ink::no, Badge::cross};
-        case Kind::badRequest: return {"HTTP 400", Ink::series(2), Badge::none};
-        default: return {"pending", Ink::request, Badge::none};
+        case Kind::rejected: return {"rejected", Ink::down, Badge::minus, "rejected"};
+        case Kind::starved: return {"no thread", Ink::down, Badge::minus, "starved"};
+        case Kind::succeeded: return {"success", Ink::yes, Badge::check, "success"};
+        case Kind::slow: return {"slow", Ink::candidate, Badge::none, "slow"};
+        case Kind::failed: return {"failed", Ink::no, Badge::cross, "failed"};
+        case Kind::timedOut: return {"timeout", Ink::no, Badge::cross, "timeout"};
+        case Kind::overloaded: return {"overload", Ink::no, Badge::cross, "overload"};
+        case Kind::badRequest: return {"HTTP 400", Ink::series(2), Badge::none, "bad-request"};
+        default: return {"pending", Ink::request, Badge::none, "pending"};
     }
 }
 
@@ -94,7 +94,8 @@ void addAlias(Figure& figure, ItemId id, const Rect& box, std::string_view revea
 
 LegendItem signLegend(Kind kind) {
     if (outcomeOf(kind).badge == Badge::cross) kind = Kind::failed;
-    return {outcomeOf(kind).word, [kind](Mark& mark) { addSign(mark, kind, {}, 7); }};
+    return {outcomeOf(kind).id, outcomeOf(kind).word,
+            [kind](Mark& mark) { addSign(mark, kind, {}, 7); }};
 }
 
 Figure legend(Size room) {

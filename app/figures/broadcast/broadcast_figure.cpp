@@ -51,7 +51,7 @@ Panel groupPanel(const Moment& moment, const ViewState& view) {
             if (to != id) cluster.channels.push_back({id.index, to.index});
     }
     if (step.after.settings.protocol == Protocol::isis)
-        cluster.legend = {{"? marks a proposal, and ! a final priority."}};
+        cluster.legend = {{"priorities", "? marks a proposal, and ! a final priority."}};
     return cardGraphPanel(std::move(cluster), moment, view);
 }
 

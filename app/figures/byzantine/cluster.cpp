@@ -88,16 +88,23 @@ bool isBusy(const bft::World& world, ServerId from, ServerId to) {
 std::vector<LegendItem> tokenLegend(const bft::World& world) {
     std::vector<LegendItem> legend;
     if (!world.traitors.empty())
-        legend.push_back({"traitor or lie", shapeIcon(Box{{-8, -6, 16, 12}, 3}, filled(Ink::no))});
+        legend.push_back(
+            {"traitor", "traitor or lie", shapeIcon(Box{{-8, -6, 16, 12}, 3}, filled(Ink::no))});
     if (!world.isPbft() && world.nodeCount() > 5 && !world.cluster.packets.empty())
-        legend.push_back({"A = attack, R = retreat"});
-    constexpr const char* keys[] = {"",           "", "PP = pre-prepare", "P = prepare",
-                                    "C = commit", "", "VC = view change", "NV = new view"};
+        legend.push_back({"orders", "A = attack, R = retreat"});
+    constexpr LegendName keys[] = {{},
+                                   {},
+                                   {"pre-prepare", "PP = pre-prepare"},
+                                   {"prepare", "P = prepare"},
+                                   {"commit", "C = commit"},
+                                   {},
+                                   {"view-change", "VC = view change"},
+                                   {"new-view", "NV = new view"}};
     for (const auto& packet : world.cluster.packets) {
-        const std::string key = keys[static_cast<std::size_t>(packet.body.kind)];
-        const auto isSame = [&](const LegendItem& item) { return item.text == key; };
-        if (!key.empty() && std::none_of(legend.begin(), legend.end(), isSame))
-            legend.push_back({key});
+        const LegendName key = keys[static_cast<std::size_t>(packet.body.kind)];
+        const auto isSame = [&](const LegendItem& item) { return item.id == key.id; };
+        if (*key.id != '\0' && std::none_of(legend.begin(), legend.end(), isSame))
+            legend.emplace_back(key.id, key.text);
     }
     return legend;
 }

@@ -157,8 +157,9 @@ Panel phasesPanel(const bft::World& world, std::size_t number, const ViewState& 
         drawPhases(figure, {area.x + gutter, area.y, area.width - gutter - 2, area.height}, world,
                    proposal, edits);
     };
-    panel.frame.legend = {{"Solid arrows show matching messages received for sequence number " +
-                           std::to_string(number) + '.'}};
+    panel.frame.legend = {{"sequence-" + std::to_string(number),
+                           "Solid arrows show matching messages received for sequence number " +
+                               std::to_string(number) + '.'}};
     return panel;
 }
 

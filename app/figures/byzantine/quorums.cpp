@@ -18,7 +18,7 @@ struct Votes {
     bool isComplete = false;
     Ink ink = Ink::yes;
     const char* fact = resultsFact;
-    const char* legend = "matching replies";
+    LegendName legend = {"replies", "matching replies"};
     Phrase text = {};
 };
 
@@ -47,7 +47,8 @@ std::optional<Votes> replicaVotes(const StepOf<bft::World>& step, ServerId id,
                 decision || entry.phase == bft::Phase::committed,
                 kindInk(kind),
                 isPrepare ? preparesFact : commitsFact,
-                isPrepare ? "pre-prepare and prepares counted" : "commits counted"};
+                isPrepare ? LegendName{"prepares", "pre-prepare and prepares counted"}
+                          : LegendName{"commits", "commits counted"}};
     if (votes.voters.empty()) return std::nullopt;
     const std::string name = nodeText(world, id);
     // In the prepare phase, the primary's pre-prepare is its vote.

@@ -217,9 +217,10 @@ std::optional<Quorum> quorumOf(const Step& step, const core::Client& client) {
     quorum.brief = isCounting ? briefProgress(client, needed) : "Quorum";
     quorum.description = step.label(client.self) + ": " + count.text + '.';
     quorum.counts = {std::move(count)};
-    quorum.legend = isCounting || (isReading && client.asked != 0) ? "replies counted"
-                    : isReading                                    ? "read quorum"
-                                                                   : "write quorum";
+    quorum.legend = isCounting || (isReading && client.asked != 0)
+                        ? LegendName{"replies", "replies counted"}
+                    : isReading ? LegendName{"read-quorum", "read quorum"}
+                                : LegendName{"write-quorum", "write quorum"};
     quorum.reveals = isCounting ? answerFact : sizeFact;
     quorum.membersFact = answerFact;
     quorum.neededFact = isCounting ? neededFact : sizeFact;
@@ -246,7 +247,7 @@ std::optional<Quorum> lastWriteQuorum(const Step& step, const core::Client& read
                   .ink = Ink::text,
                   .members = nodesOf(latest->writeQuorum),
                   .title = "last write quorum",
-                  .legend = "last write quorum",
+                  .legend = {"last-write-quorum", "last write quorum"},
                   .description = "These replicas acknowledged the last write.",
                   .reveals = sizeFact};
 }
@@ -364,7 +365,8 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
             addLastExchange(figure, graph, world, client);
     };
     cluster.legend = {
-        {notes.clocks && view.needs.abbreviations
+        {"cards",
+         notes.clocks && view.needs.abbreviations
              ? "Cards show each replica's data and clock, and each client's last operation."
              : "Cards show each replica's data and each client's last operation."}};
     return cluster;

@@ -410,20 +410,20 @@ Panel historyFrame(const Moment& moment, bool isBlank) {
         "history", {placement}, [step, frame](Figure& figure, const Rect& area) {
             Lanes(figure, step, aboveNemesisLabels(step.after, area), frame).draw(!frame.isBlank);
         }};
-    const auto addKey = [&](const char* text, BarLook look) {
-        panel.frame.legend.push_back({text, [look](Mark& mark) {
+    const auto addKey = [&](const char* id, const char* text, BarLook look) {
+        panel.frame.legend.push_back({id, text, [look](Mark& mark) {
                                           addBarShape(mark, look, around({}, {18, 12}), "");
                                           mark.parts.pop_back();
                                       }});
     };
     if (isBlank || history.size() == 0) return panel;
-    if (history.isViolated()) addKey("no ordering explains these", BarLook::offending);
+    if (history.isViolated()) addKey("violation", "no ordering explains these", BarLook::offending);
     if (history.isLinearizable())
-        panel.frame.legend.push_back({"linearization point", addPointShape});
+        panel.frame.legend.push_back({"linearization-point", "linearization point", addPointShape});
     const std::vector<std::uint32_t> places = framePlaces(history, false);
     if (std::any_of(places.begin(), places.end(),
                     [&](std::uint32_t place) { return history.at(place).outcome != Outcome::ok; }))
-        addKey("failed or no response", BarLook::unavailable);
+        addKey("unavailable", "failed or no response", BarLook::unavailable);
     return panel;
 }
 

@@ -142,11 +142,16 @@ Diagram chordDiagram(const Moment& moment, const ViewState& view) {
     addSplit(ring, world);
     addRoute(ring, world);
     ring.style = styleMessage;
-    constexpr const char* names[] = {"successor", "wrong successor", "predecessor", "", "hop"};
+    constexpr LegendName names[] = {{"successor", "successor"},
+                                    {"wrong-successor", "wrong successor"},
+                                    {"predecessor", "predecessor"},
+                                    {},
+                                    {"hop", "hop"}};
     for (const Arrow kind : {Arrow::next, Arrow::wrongNext, Arrow::previous, Arrow::hop})
         if (std::any_of(ring.arrows.begin(), ring.arrows.end(),
                         [&](auto& one) { return one.kind == kind; }))
-            ring.legend.push_back({names[static_cast<int>(kind)], ringArrowIcon(kind)});
+            ring.legend.push_back({names[static_cast<int>(kind)].id,
+                                   names[static_cast<int>(kind)].text, ringArrowIcon(kind)});
     if (view.controls) addGestures(ring, world, focus, *view.controls, IsSetUp);
     auto panels = withTables(ringGraphPanel(std::move(ring), moment, view), world, focus, view);
     if (!IsSetUp && view.needs.spareRoom) panels.push_back(arrowKeyPanel());

@@ -77,7 +77,7 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
         annotate(figure, id.index, chords);
         draw(figure, area);
     };
-    if (!view.needs.blanks) panel.frame.legend = {{"finger", ringArrowIcon(shortcut)}};
+    if (!view.needs.blanks) panel.frame.legend = {{"finger", "finger", ringArrowIcon(shortcut)}};
     return panel;
 }
 

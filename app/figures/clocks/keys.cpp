@@ -107,9 +107,11 @@ void addInitialClocks(std::vector<LegendItem>& legend, const Setup& setup,
         for (const Setting& option : given.settings) {
             if (option.value.find_first_not_of("0,.") == std::string::npos) continue;
             const auto add = [&](const char* clock, const std::string& value) {
-                legend.push_back({text::message(
-                    "{process}'s {clock} clock starts at {value}.",
-                    {{"process", setup.label(given.server)}, {"clock", clock}, {"value", value}})});
+                legend.push_back({"start-" + option.name + '-' + given.server,
+                                  text::message("{process}'s {clock} clock starts at {value}.",
+                                                {{"process", setup.label(given.server)},
+                                                 {"clock", clock},
+                                                 {"value", value}})});
             };
             if (option.name == "lamport" && clocks.lamport) add("Lamport", option.value);
             if (option.name == "hybrid" && clocks.hybrid) add("hybrid", option.value);
@@ -152,7 +154,8 @@ std::vector<LegendItem> clockLegend(const World& world, const ShownClocks& clock
     const bool isShown[] = {clocks.lamport, clocks.vector, clocks.hybrid, clocks.physical};
     std::vector<LegendItem> legend;
     for (std::size_t i = 0; i < keys.size(); ++i)
-        if (isShown[i]) legend.push_back({keys[i].title + ": " + keys[i].meanings.front() + '.'});
+        if (isShown[i])
+            legend.push_back({keys[i].name, keys[i].title + ": " + keys[i].meanings.front() + '.'});
     addInitialClocks(legend, *world.setup, clocks);
     return legend;
 }

@@ -45,17 +45,19 @@ std::vector<LegendItem> frameLegend(const model::World& world) {
     };
     std::vector<LegendItem> legend;
     if (hasWork)
-        legend.push_back(
-            {"working", [cell](Mark& mark) { addWork(mark, "work", cell, 0.6, false); }});
+        legend.push_back({"working", "working",
+                          [cell](Mark& mark) { addWork(mark, "work", cell, 0.6, false); }});
     if (hasBlocked)
         legend.push_back(
-            {"blocked", [cell](Mark& mark) { addBlockedWorker(mark, "worker", cell); }});
+            {"blocked", "blocked", [cell](Mark& mark) { addBlockedWorker(mark, "worker", cell); }});
     if (hasWaiting)
-        legend.push_back({"waiting", iconOf(requestShape({}, RequestLook::first, {}, 4.5))});
+        legend.push_back(
+            {"waiting", "waiting", iconOf(requestShape({}, RequestLook::first, {}, 4.5))});
     if (hasWaiting && std::any_of(world.arrows.begin(), world.arrows.end(), hasRetried))
-        legend.push_back({"retry", iconOf(requestShape({}, RequestLook::retry, {}, 4.5))});
+        legend.push_back({"retry", "retry", iconOf(requestShape({}, RequestLook::retry, {}, 4.5))});
     if (hasAbandoned)
-        legend.push_back({"timed out", iconOf(requestShape({}, RequestLook::abandoned, {}, 4.5))});
+        legend.push_back(
+            {"timed-out", "timed out", iconOf(requestShape({}, RequestLook::abandoned, {}, 4.5))});
     return legend;
 }
 

@@ -323,8 +323,8 @@ private:
     double heart_;  // its radius
 };
 
-LegendItem heartLegend(const char* text, const Style& style) {
-    return {text, [style](Mark& mark) { mark.add("heart", heartShape({}, 6.5), style); }};
+LegendItem heartLegend(const char* id, const char* text, const Style& style) {
+    return {id, text, [style](Mark& mark) { mark.add("heart", heartShape({}, 6.5), style); }};
 }
 
 }  // namespace
@@ -351,10 +351,10 @@ Panel monitorPanel(const Moment& moment, core::Detector detector, const ViewStat
     const bool isPhi = detector == core::Detector::phi;
     const Size preferred{view.needs.still ? 480.0 : 366.0,
                          Rows::heightAt(step.after, step.after.cluster.size() > 5 ? 24 : 70)};
-    FrameParts frame{{heartLegend("heartbeat received", filled(Ink::request))}};
+    FrameParts frame{{heartLegend("received", "heartbeat received", filled(Ink::request))}};
     if (!view.needs.blanks)
         frame.legend.push_back(
-            heartLegend("heartbeat missed", stroked(Ink::no, 1.2, Dash::dashed)));
+            heartLegend("missed", "heartbeat missed", stroked(Ink::no, 1.2, Dash::dashed)));
     return {
         isPhi ? "phi" : "timeout",
         {{Dock::right, {236, Rows::heightAt(step.after, 24)}, preferred}},

@@ -192,8 +192,9 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     CardGraph cluster{
         .graph = graphOf(world, {}, 0),
         .style = styleMessage,
-        .legend = {{world.isCounter() ? "Each card shows the value and the counts behind it."
-                                      : "Each card shows a replica's state."}},
+        .legend = {{"cards", world.isCounter()
+                                 ? "Each card shows the value and the counts behind it."
+                                 : "Each card shows a replica's state."}},
         .positions = positionsOf(world),
         .placement = placementOf(world)};
     cluster.graph.countedNoun = "replica";

@@ -275,7 +275,7 @@ Panel fieldPanel(const Moment& moment, const ViewState& view) {
                 }};
     if (!view.needs.still) return panel;
     panel.placements = {{Dock::center, least, {1.3 * least.width, 1.3 * least.height}}};
-    panel.frame.legend = {{keyText(world, hasNumbers)}};
+    panel.frame.legend = {{"squares", keyText(world, hasNumbers)}};
     return panel;
 }
 

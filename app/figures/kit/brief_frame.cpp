@@ -19,7 +19,7 @@ CardGraph briefCluster(NodeGraph graph, const char* legend) {
     }
     CardGraph cluster{std::move(graph)};
     cluster.tiers = {{}, {}};
-    cluster.legend = {{legend}};
+    cluster.legend = {{"cards", legend}};
     return cluster;
 }
 

@@ -195,7 +195,7 @@ private:
     GraphTraffic cardTraffic() const {
         GraphTraffic traffic =
             (view_.needs.still ? trafficOf : liveTrafficOf)(moment_, cluster_.style);
-        hideTraffic(traffic, view_.edits.get());
+        editTraffic(traffic, view_.edits.get());
         const auto& nodes = cluster_.graph.nodes;
         for (GraphMessage& message : traffic.messages) {
             for (std::size_t* end : {&message.from, &message.to}) {
@@ -418,7 +418,8 @@ Panel cardGraphPanel(CardGraph cluster, const Moment& moment, const ViewState& v
     if (!view.needs.blanks) addQuorumLegend(frame.legend, cluster.quorums);
     const auto isDown = [](const NodeGraph::Node& node) { return !node.machine.up; };
     if (std::any_of(cluster.graph.nodes.begin(), cluster.graph.nodes.end(), isDown))
-        frame.legend.push_back({"crashed", [](Mark& mark) { addCrashBadge(mark, {}, 6); }});
+        frame.legend.push_back(
+            {"crashed", "crashed", [](Mark& mark) { addCrashBadge(mark, {}, 6); }});
     const Placement placement = placementOfCards(cluster, view);
     return {"cluster",
             {placement},

@@ -44,7 +44,7 @@ std::vector<LegendItem> chartLegend(const Chart& chart) {
     std::vector<std::string> names;
     const auto add = [&](const std::string& name, const Style& style) {
         if (rankIn(names, name) < items.size()) return;
-        items.push_back({name, [style](Mark& mark) {
+        items.push_back({"series-" + name, name, [style](Mark& mark) {
                              mark.add("box", Box{{-8, -5, 16, 10}, 2}, style);
                          }});
     };

@@ -211,7 +211,9 @@ private:
     void addLabel(MessageArrow& arrow) {
         const Phrase text = arrow.text();
         if (text.empty()) return;
-        const Size box{textWidth(text.text, size::small, Weight::semibold) + 3, 13};
+        const std::string* custom = arrow.message.customLabel;
+        const Size box{textWidth(custom ? *custom : text.text, size::small, Weight::semibold) + 3,
+                       13};
         std::vector<Point> centers;
         const std::vector<MessageArrow*> fan = fanOf(arrow);
         for (const double share : {0.5, 0.35, 0.65, 0.2, 0.8}) {

@@ -247,10 +247,12 @@ void hideWithNodes(Panel& panel, const ViewState& view,
     };
 }
 
-void hideTraffic(GraphTraffic& traffic, const Edits* edits) {
-    std::erase_if(traffic.messages, [&](const GraphMessage& message) {
-        return edits && isHiddenItem(*edits, message.id);
-    });
+void editTraffic(GraphTraffic& traffic, const Edits* edits) {
+    if (!edits) return;
+    std::erase_if(traffic.messages,
+                  [&](const GraphMessage& message) { return isHiddenItem(*edits, message.id); });
+    for (GraphMessage& message : traffic.messages)
+        message.customLabel = editedLabel(*edits, message.id.child("label"));
 }
 
 NodeGraph withoutHiddenNodes(NodeGraph graph, const Edits* edits) {

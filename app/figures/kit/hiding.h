@@ -26,7 +26,7 @@ void editSequence(Sequence& sequence, const Edits* edits);
 void hideWithNodes(Panel& panel, const ViewState& view,
                    const std::function<std::string(const ItemId&)>& nodeOf);
 
-void hideTraffic(GraphTraffic& traffic, const Edits* edits);
+void editTraffic(GraphTraffic& traffic, const Edits* edits);
 NodeGraph withoutHiddenNodes(NodeGraph graph, const Edits* edits);
 // Hidden nodes keep their indexes and are still counted, but lie far outside the area.
 void layOutVisibleNodes(NodeGraph& graph, const Edits* edits);

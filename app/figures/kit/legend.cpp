@@ -67,13 +67,13 @@ Figure inColumns(const std::vector<LegendSection>& sections, std::size_t columns
 // A sentence wraps if it is too long for one line.
 std::vector<LegendRowLine> layOutLegendRow(
     const std::vector<LegendItem>& legend, double width,
-    const std::function<std::string(const std::string&)>& reword) {
+    const std::function<std::string(const LegendItem&)>& reword) {
     constexpr double topGap = 6;
     constexpr double itemGap = 14;
     std::vector<LegendRowLine> lines;
     Point next{0, topGap + legendRowLineHeight / 2};
     for (const LegendItem& item : legend) {
-        const std::string shown = reword ? reword(item.text) : item.text;
+        const std::string shown = reword ? reword(item) : item.text;
         if (shown.empty()) continue;
         const double indent = item.icon ? legendRowIconWidth : 0;
         for (const std::string& line :

@@ -16,7 +16,7 @@ struct LegendRowLine {
 // `reword` may replace an item's text, or remove the item by returning an empty one.
 std::vector<LegendRowLine> layOutLegendRow(
     const std::vector<LegendItem>& legend, double width,
-    const std::function<std::string(const std::string&)>& reword = {});
+    const std::function<std::string(const LegendItem&)>& reword = {});
 double legendRowHeight(const std::vector<LegendRowLine>& lines);
 // Adds the mark "legend/NUMBER" to a row that begins at `corner`.
 Mark& addLegendRowLine(Figure& figure, std::size_t number, const LegendRowLine& line, Point corner);

@@ -154,6 +154,7 @@ struct GraphMessage {
     // Replies that converge on one node have one label, like a broadcast.
     bool sharesLabelAtReceiver = false;
     std::optional<drawing::Time> lostAt = {};  // if an earlier step lost it
+    const std::string* customLabel = nullptr;  // an author's, for which a frame leaves room
 };
 
 // The sender and receiver of a message that was lost as it was sent, which only its event records.

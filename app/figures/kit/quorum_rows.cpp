@@ -50,7 +50,7 @@ void outlineQuorumRows(Panel& panel, const Moment& moment) {
         for (const drawing::Rect& box : quorumRows(table.frame, area, moment))
             addBox(mark, box);
     };
-    panel.frame.legend.push_back({"quorum", [addBox](drawing::Mark& mark) {
+    panel.frame.legend.push_back({"quorum", "quorum", [addBox](drawing::Mark& mark) {
                                       addBox(mark, {-8, -6, 16, 12});
                                   }});
 }

@@ -95,10 +95,10 @@ Panel quorumsPanel(Quorums quorums, const ViewState& view) {
                    around(area.center(), {width, std::min(height, width / count - 12)}), isBlank);
     };
     if (view.needs.blanks) {
-        panel.frame.legend = {{"Circle the two quorums."}};
+        panel.frame.legend = {{"circle-quorums", "Circle the two quorums."}};
     } else if (intersect) {
         panel.frame.legend = {
-            {"in both sets", [](Mark& mark) {
+            {"intersection", "in both sets", [](Mark& mark) {
                  mark.add("node", Circle{{}, 5.5}, outlined(Ink::lit, Ink::text, 2));
              }}};
     }

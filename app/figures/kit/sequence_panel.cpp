@@ -156,8 +156,8 @@ StillShape measureStill(Sequence& sequence, bool isCompact) {
     return {lanes, {Dock::center, minimum, preferred}};
 }
 
-LegendItem arrowLegend(const char* text, Dash dash) {
-    return {text, [dash](Mark& mark) {
+LegendItem arrowLegend(const char* id, const char* text, Dash dash) {
+    return {id, text, [dash](Mark& mark) {
                 mark.add("line", segment({-9, 0}, {3, 0}), stroked(Ink::follower, 1.3, dash));
                 mark.add("head", arrowHead({6, 0}, {1, 0}, 6, 6), filled(Ink::follower));
             }};
@@ -172,18 +172,20 @@ std::vector<LegendItem> sequenceLegend(const Sequence& sequence) {
     }
     std::vector<LegendItem> legend;
     if (hasReply)
-        legend = {arrowLegend("request", Dash::solid), arrowLegend("reply", Dash::dashed)};
+        legend = {arrowLegend("request", "request", Dash::solid),
+                  arrowLegend("reply", "reply", Dash::dashed)};
     addVoteLegend(legend, sequence);
     if (statuses.contains(SequenceMessage::Status::inFlight))
-        legend.push_back(arrowLegend("in flight", Dash::dotted));
+        legend.push_back(arrowLegend("in-flight", "in flight", Dash::dotted));
     if (statuses.contains(SequenceMessage::Status::lost))
-        legend.push_back({"lost", [](Mark& mark) {
+        legend.push_back({"lost", "lost", [](Mark& mark) {
                               mark.add("cross", crossGlyph({}, 10), stroked(Ink::no, 2));
                           }});
     if (std::any_of(sequence.messages.begin(), sequence.messages.end(),
                     [](const SequenceMessage& message) { return message.isBlank; }))
-        legend.push_back({"Boxes on a line are states; the others are messages."});
-    if (sequence.omitsHeartbeats) legend.push_back({"Heartbeats with no effect are not shown."});
+        legend.push_back({"boxes", "Boxes on a line are states; the others are messages."});
+    if (sequence.omitsHeartbeats)
+        legend.push_back({"idle-heartbeats", "Heartbeats with no effect are not shown."});
     return legend;
 }
 
@@ -297,7 +299,7 @@ Panel sequencePanel(std::string name, Sequence sequence, const ViewState& view) 
         placement.preferred.height += phasesHeight;
     }
     if (view.edits && view.edits->notesOmissions && !view.edits->onlySteps.empty())
-        panel.frame.legend.push_back({"Only the key events are shown."});
+        panel.frame.legend.push_back({"key-events", "Only the key events are shown."});
     return panel;
 }
 

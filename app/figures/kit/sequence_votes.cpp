@@ -90,13 +90,15 @@ void addVoteLegend(std::vector<LegendItem>& legend, const Sequence& sequence) {
         return std::any_of(sequence.events.begin(), sequence.events.end(), test);
     };
     if (has([](const SequenceEvent& one) { return one.tint && one.tint != Ink::leader; }))
-        legend.push_back({sequence.tintLegend, [](Mark& mark) {
+        legend.push_back({"tint", sequence.tintLegend, [](Mark& mark) {
                               mark.add("first", segment({-6, 0}, {0, 0}), laneTint(ownerInk(0)));
                               mark.add("second", segment({3, 0}, {6, 0}), laneTint(ownerInk(1)));
                           }});
     for (const Answer answer : {Answer::granted, Answer::denied}) {
         if (!has([answer](const SequenceEvent& one) { return one.answer == answer; })) continue;
-        legend.push_back({answer == Answer::granted ? "granted" : "denied", [answer](Mark& mark) {
+        const LegendName name = answer == Answer::granted ? LegendName{"granted", "granted"}
+                                                          : LegendName{"denied", "denied"};
+        legend.push_back({name.id, name.text, [answer](Mark& mark) {
                               addAnswerShape(mark, answer, Ink::follower, 6.5);
                           }});
     }

@@ -121,7 +121,7 @@ public:
             if (servers_.style) servers_.style(world, sent, message);
             if (servers_.liveStyle) servers_.liveStyle(world, sent, message);
         });
-        hideTraffic(traffic, view.edits.get());
+        editTraffic(traffic, view.edits.get());
         graph_.hidesIdleLinks = true;
         graph_.pointed = pointedItems(view);
         // The partition avoids all the space reserved for chips, so a new entry does not move it.

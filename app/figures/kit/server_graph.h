@@ -12,7 +12,7 @@
 namespace lockstep::figures {
 
 struct RoleLook {
-    const char* name = "";    // in legends
+    const char* name = "";    // in legends, and the id of that item
     const char* word = name;  // beside the node
     Ink ink = Ink::follower;
     Dash dash = Dash::solid;

@@ -53,7 +53,7 @@ public:
     }
 
     std::vector<LegendItem> legend() const {
-        if (graph_.isBlank) return {{servers_->blankLegend}};
+        if (graph_.isBlank) return {{"blanks", servers_->blankLegend}};
         std::vector<LegendItem> items;
         for (std::size_t i = 0; i < servers_->servers.size(); ++i) {
             RoleLook role = servers_->servers[i].role;
@@ -62,7 +62,7 @@ public:
             const auto isListed = [&](const LegendItem& item) { return item.text == role.name; };
             if (!graph_.nodes[i].machine.up || std::any_of(items.begin(), items.end(), isListed))
                 continue;
-            items.push_back({role.name, [role](Mark& mark) {
+            items.push_back({role.name, role.name, [role](Mark& mark) {
                                  role.isLeader ? addLeaderStar(mark, {}, 6.2)
                                                : addRoleShape(mark, role, 5.8);
                              }});
@@ -86,7 +86,7 @@ public:
         }
         graph.borders = partitionBorders(graph);
         GraphTraffic traffic = trafficOf(moment_, servers_->style);
-        hideTraffic(traffic, edits_.get());
+        editTraffic(traffic, edits_.get());
         const std::vector<Quorum> all = graph.isBlank ? std::vector<Quorum>() : servers_->quorums();
         addNotes(traffic.labels, graph, all);
         drawGraph(figure, graph, std::move(traffic), [&] {

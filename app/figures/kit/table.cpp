@@ -12,7 +12,7 @@ namespace lockstep::figures {
 namespace {
 
 LegendItem crashedBadge() {
-    return {"crashed",
+    return {"crashed", "crashed",
             [](Mark& mark) { mark.add("cross", crossGlyph({}, 10), stroked(Ink::down, 1.5)); }};
 }
 
@@ -365,7 +365,7 @@ std::vector<LegendItem> tableLegend(const Table& table, bool isBlank) {
     if (!isBlank) legend = table.legend;
     for (const Table::Row& row : table.rows) {
         const LegendItem badge = row.isDown ? crashedBadge() : isBlank ? LegendItem() : row.badge;
-        const auto isSame = [&](const LegendItem& item) { return item.text == badge.text; };
+        const auto isSame = [&](const LegendItem& item) { return item.id == badge.id; };
         if (table.hasBadges && badge.icon && std::none_of(legend.begin(), legend.end(), isSame))
             legend.push_back(badge);
     }
@@ -436,8 +436,8 @@ Panel stillTablePanel(const std::string& name, Table table, const ViewState& vie
     return panelIn(TableStyle::plain, name + stillSuffix, std::move(table), view, PanelKind::extra);
 }
 
-LegendItem cellLegend(std::string text, Dash dash) {
-    return {std::move(text), [dash](Mark& mark) {
+LegendItem cellLegend(LegendName name, Dash dash) {
+    return {name.id, name.text, [dash](Mark& mark) {
                 const Ink fill = dash == Dash::solid ? Ink::follower.soft() : Ink::panel;
                 mark.add("cell", Box{around({}, {16, 12}), 3},
                          outlined(fill, Ink::follower, 1.3, dash));

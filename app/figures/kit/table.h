@@ -90,6 +90,6 @@ Panel tablePanel(std::string name, Table table, const ViewState& view,
 // The still rendering in any view, as the extra panel NAME:still.
 Panel stillTablePanel(const std::string& name, Table table, const ViewState& view);
 
-LegendItem cellLegend(std::string text, Dash dash);
+LegendItem cellLegend(LegendName name, Dash dash);
 
 }  // namespace lockstep::figures

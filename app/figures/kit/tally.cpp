@@ -107,7 +107,7 @@ std::vector<Label> addQuorumMembers(Figure& figure, const NodeGraph& graph,
 
 void addQuorumLegend(std::vector<LegendItem>& legend, const std::vector<Quorum>& quorums) {
     for (const Quorum& quorum : quorums) {
-        const auto isSame = [&](const LegendItem& item) { return item.text == quorum.legend; };
+        const auto isSame = [&](const LegendItem& item) { return item.id == quorum.legend.id; };
         const auto isOther = [&](std::size_t member) { return member != quorum.counter; };
         if (quorum.state == Quorum::State::settled ||
             std::none_of(quorum.members.begin(), quorum.members.end(), isOther) ||
@@ -115,7 +115,7 @@ void addQuorumLegend(std::vector<LegendItem>& legend, const std::vector<Quorum>&
             continue;
         const bool isLasting = quorum.state == Quorum::State::lasting;
         legend.push_back(
-            {quorum.legend, [isLasting, ink = quorum.ink](Mark& mark) {
+            {quorum.legend.id, quorum.legend.text, [isLasting, ink = quorum.ink](Mark& mark) {
                  if (isLasting) return void(addMemberBadge(mark, "badge", {}, ink));
                  // Frames share this item, but their links differ in color.
                  mark.add("link", segment({-7, 0}, {7, 0}), stroked(Ink::muted, 5)).style.opacity =

@@ -33,9 +33,9 @@ struct Quorum {
     std::vector<std::size_t> refusers = {};
     std::optional<std::size_t> counter = {};  // the node that counts
     std::vector<Count> counts = {};
-    Phrase brief = {};        // where the tally has no room: "2, needs 3"
-    Phrase title = {};        // of a lasting quorum
-    const char* legend = "";  // explains the marks in a still figure
+    Phrase brief = {};       // where the tally has no room: "2, needs 3"
+    Phrase title = {};       // of a lasting quorum
+    LegendName legend = {};  // explains the marks in a still figure
     Phrase description = {};
     // The facts that give away the quorum as a whole, who is in it, and how many it needs.
     std::string_view reveals = {};

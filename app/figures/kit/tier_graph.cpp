@@ -73,7 +73,7 @@ GraphTraffic tierTraffic(const TierGraph& graph, const Moment& moment, const Edi
         return message.state == GraphMessage::State::lost;
     });
     traffic.messages.insert(traffic.messages.end(), graph.losses.begin(), graph.losses.end());
-    hideTraffic(traffic, edits);
+    editTraffic(traffic, edits);
     return traffic;
 }
 

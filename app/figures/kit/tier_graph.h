@@ -41,7 +41,7 @@ struct TierGraph {
         std::vector<std::size_t> voters = {};
         std::string title = {};    // below the column, above the names of the members
         std::string members = {};  // of which some may have overwritten the register since
-        const char* legend = "";
+        LegendName legend = {};
         std::string_view reveals = {};
         std::string_view membersFact = {};
         bool isNew = false;

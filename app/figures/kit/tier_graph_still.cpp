@@ -56,11 +56,11 @@ public:
             const auto isShown = [&](std::size_t voter) {
                 return fillOf(voter, fill.column) == &fill;
             };
-            const auto isSame = [&](const LegendItem& item) { return item.text == fill.legend; };
+            const auto isSame = [&](const LegendItem& item) { return item.id == fill.legend.id; };
             if (std::none_of(fill.voters.begin(), fill.voters.end(), isShown) ||
                 std::any_of(legend.begin(), legend.end(), isSame))
                 continue;
-            legend.push_back({fill.legend, [ink = fill.ink](Mark& mark) {
+            legend.push_back({fill.legend.id, fill.legend.text, [ink = fill.ink](Mark& mark) {
                                   mark.add("fill", Box{around({}, {18, 12}), 4}, filled(ink));
                               }});
         }
@@ -82,7 +82,7 @@ public:
         if (!tiers_->isPartitioned) graph.area.height -= inset;
         layOutVisibleNodes(graph, edits_.get());
         GraphTraffic traffic = trafficOf(moment_, tiers_->style);
-        hideTraffic(traffic, edits_.get());
+        editTraffic(traffic, edits_.get());
         // A message that was lost as it was sent names servers, not nodes, so it is only counted.
         for (GraphMessage& message : traffic.messages)
             if (tiers_->sharesServers && !message.ink) message.from = graph_.nodes.size();
@@ -193,7 +193,7 @@ private:
 Panel stillTierGraphPanel(const char* name, SharedTierGraph tiers, const Moment& moment,
                           const ViewState& view) {
     FrameParts frame{tiers->legend};
-    if (view.needs.blanks) frame.legend.push_back({tiers->blankLegend});
+    if (view.needs.blanks) frame.legend.push_back({"blanks", tiers->blankLegend});
     for (const TierGraph::Register& one : tiers->voters()[0].registers)
         frame.gutterWidth = std::max(frame.gutterWidth, textWidth(one.key, size::small) + 6);
     const auto still = std::make_shared<StillTierGraph>(std::move(tiers), moment, view);

@@ -146,7 +146,8 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
         return world.setup->name(world.span(static_cast<shop::SpanNumber>(*item.number())).service);
     });
     if (view.needs.still) trace.placements = {{Dock::center, {320, 152}, {560, 220}}};
-    trace.frame.legend = {{view.needs.blanks ? "shade the critical path" : "critical path",
+    trace.frame.legend = {{"critical-path",
+                           view.needs.blanks ? "shade the critical path" : "critical path",
                            shapeIcon(Box{around({}, {18, 10})}, filled(Ink::accent))}};
     const bool isRecorded = step.after.isRecorded();
     Diagram result{

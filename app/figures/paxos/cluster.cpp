@@ -286,7 +286,8 @@ TierGraph describeCluster(const Moment& moment, const Extent& extent,
     graph.registerWidth = acceptedWidth(world, extent);
     graph.summaryWidth = std::max(36 + extent.ballotWidth, 52 + (isLog ? 16 : extent.valueWidth));
     if (isLog && world.learners.empty()) graph.preferredWidth = 480;
-    if (graph.sharesServers) graph.legend = {{"Roles with the same number share a server."}};
+    if (graph.sharesServers)
+        graph.legend = {{"shared-servers", "Roles with the same number share a server."}};
     graph.blankLegend = "Top boxes: the ballot and value, if any.";
     return graph;
 }

@@ -53,7 +53,7 @@ TierGraph::Fill chosenFill(const protocol::World& world, const char* which, Serv
                          .ink = Ink::leader,
                          .title = valueWords(world, value) + " is chosen",
                          .members = namesOf(world, members),
-                         .legend = "chose a value",
+                         .legend = {"chosen", "chose a value"},
                          .reveals = isLog ? chosenInSlotFact : chosenFact,
                          .membersFact = isLog ? acceptedInSlotFact : acceptedFact,
                          .isNew = isNew};
@@ -98,7 +98,7 @@ void addChosen(std::vector<TierGraph::Fill>& all, const StepOf<protocol::World>&
         all.push_back(chosenFill(world, "second", count.acceptors, count.value, before < 2));
         all.back().title = valueWords(world, count.value) + " is chosen too";
         all.back().ink = Ink::no;
-        all.back().legend = "chose another";
+        all.back().legend = {"also-chosen", "chose another"};
         return;
     }
 }
@@ -112,7 +112,7 @@ TierGraph::Fill promiseFill(const protocol::World& world, const protocol::Propos
                          .ink = inkOf(world, proposer.ballot),
                          .title = isComplete ? name + "'s quorum" : "Counted by " + name,
                          .members = namesOf(world, proposer.promises),
-                         .legend = "promises counted",
+                         .legend = {"promises", "promises counted"},
                          .reveals = isComplete ? phaseFact : countFact(Reply::promise),
                          .membersFact = countFact(Reply::promise),
                          .isNew = isComplete};

@@ -169,7 +169,7 @@ Table slotTable(const StepOf<protocol::World>& step, const Extent& extent) {
                           .description = "The chosen value for each slot."}},
                 .id = "slots",
                 .corner = "slot",
-                .legend = {{"An acceptor's entry shows its value and ballot."}},
+                .legend = {{"entries", "An acceptor's entry shows its value and ballot."}},
                 .minWidth = 70 + 4 * (cell + 4),
                 .maxWidth = 360,
                 .nameWidth = 64,

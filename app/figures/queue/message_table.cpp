@@ -46,7 +46,8 @@ Panel messagesPanel(const core::World& world, const ViewState& view) {
     table.rows.push_back(
         messageRow(world, "in-flight", "In flight", hidden, Ink::candidate, Dash::dashed));
     if (!hidden.empty())
-        table.legend.push_back(cellLegend("delivered but not acknowledged", Dash::dashed));
+        table.legend.push_back(
+            cellLegend({"unacknowledged", "delivered but not acknowledged"}, Dash::dashed));
     for (std::size_t i = 0; i < world.settings.consumers; ++i) {
         const ServerId id = serverAt(i);
         const core::Number held = queue.consumers[i].message;
@@ -64,7 +65,7 @@ Panel messagesPanel(const core::World& world, const ViewState& view) {
         table.rows.push_back(messageRow(world, "dead-letter-row", "Dead letters",
                                         deadNumbers(world, world.asked), Ink::no));
     }
-    if (!world.poisoned.empty()) table.legend.push_back({"“!” marks a poison message."});
+    if (!world.poisoned.empty()) table.legend.push_back({"poison", "“!” marks a poison message."});
     return tablePanel("messages", std::move(table), view);
 }
 

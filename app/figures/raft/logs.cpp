@@ -251,8 +251,8 @@ Table logTable(const Scene& scene, bool showsCommands) {
     table.minWidth = 240;
     table.maxWidth = 440;
     table.nameWidth = std::clamp(scene.room.name + 10, 40.0, 120.0);
-    table.legend = {
-        {showsCommands ? "Entries show term and command." : "Each entry shows its term."}};
+    table.legend = {{"entries", showsCommands ? "Entries show term and command."
+                                              : "Each entry shows its term."}};
     bool hasCommitted = false;
     bool hasPending = false;
     for (const protocol::Server& server : scene.after.servers) {
@@ -264,8 +264,9 @@ Table logTable(const Scene& scene, bool showsCommands) {
         hasCommitted = hasCommitted || server.commitIndex > server.log.snapshotIndex();
         hasPending = hasPending || last > server.commitIndex;
     }
-    if (hasCommitted) table.legend.push_back(cellLegend("known committed", Dash::solid));
-    if (hasPending) table.legend.push_back(cellLegend("not known", Dash::dashed));
+    if (hasCommitted)
+        table.legend.push_back(cellLegend({"committed", "known committed"}, Dash::solid));
+    if (hasPending) table.legend.push_back(cellLegend({"uncommitted", "not known"}, Dash::dashed));
     return table;
 }
 

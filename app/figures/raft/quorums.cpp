@@ -165,7 +165,8 @@ private:
         const RecentCounting& recent = recent_[server.id.index];
         Quorum quorum{{"votes", world_.setup->name(server.id)}};
         quorum.ink = isCopies ? Ink::follower : candidateInk(server.id.index);
-        quorum.legend = isCopies ? "copies counted" : "votes counted";
+        quorum.legend = isCopies ? LegendName{"copies", "copies counted"}
+                                 : LegendName{"votes", "votes counted"};
         quorum.counter = server.id.index;
         quorum.members = nodesOf(decision.members);
         const auto order = [&](std::size_t node) {
@@ -223,7 +224,7 @@ private:
     // voted for any other leader of its term. A broken rule can separate them.
     void addOverlap(std::vector<Quorum>& all, const protocol::Server& leader) const {
         Quorum earlier{{"quorum", "earlier"}, State::lasting, Ink::text};
-        earlier.legend = "in the earlier quorum";
+        earlier.legend = {"earlier-quorum", "in the earlier quorum"};
         const auto index = static_cast<protocol::Index>(world_.ghosts.committed.size());
         for (const protocol::Server& server : world_.servers) {
             if (index > 0 && storesCommitted(world_, server, index))

@@ -19,7 +19,8 @@ Table serverRows(const Scene& scene, const char* kind) {
                               .name = scene.label(server.id),
                               .of = {"server", scene.name(server.id)},
                               .isDown = !scene.after.up(server.id)});
-        if (server.role == protocol::Role::leader) table.rows.back().badge = {"leader", addStar};
+        if (server.role == protocol::Role::leader)
+            table.rows.back().badge = {"leader", "leader", addStar};
     }
     return table;
 }

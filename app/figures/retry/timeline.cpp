@@ -416,6 +416,7 @@ private:
 };
 
 std::vector<LegendItem> timelineLegend(const Scene& scene) {
+    constexpr const char* resultIds[] = {"pending", "success", "error", "timeout", "lost"};
     std::map<Result, const char*> used;
     bool hasBackoff = false;
     for (const auto& call : scene.calls) {
@@ -426,12 +427,13 @@ std::vector<LegendItem> timelineLegend(const Scene& scene) {
     }
     std::vector<LegendItem> items;
     for (const auto& entry : used)
-        items.push_back({entry.second, [result = entry.first](Mark& mark) {
-                             addResult(mark, "result", result, {}, 6.5);
-                         }});
+        items.push_back(
+            {resultIds[static_cast<std::size_t>(entry.first)], entry.second,
+             [result = entry.first](Mark& mark) { addResult(mark, "result", result, {}, 6.5); }});
     if (hasBackoff)
-        items.push_back({"backoff", shapeIcon(Box{{-9, -5, 18, 10}, 3},
-                                              outlined(Ink::candidate.soft(), Ink::candidate, 1))});
+        items.push_back({"backoff", "backoff",
+                         shapeIcon(Box{{-9, -5, 18, 10}, 3},
+                                   outlined(Ink::candidate.soft(), Ink::candidate, 1))});
     return items;
 }
 

@@ -445,7 +445,7 @@ Panel binsPanel(const Scene& scene, const char* name, BinsKind kind) {
     }
     if (!scene.summary->moves.empty() && kind != BinsKind::bars)
         panel.frame.legend = {
-            {"moved key", [](Mark& mark) {
+            {"moved-key", "moved key", [](Mark& mark) {
                  addTokenParts(mark, {.id = {}, .ink = Ink::muted, .size = {17, 11}});
              }}};
     return panel;

@@ -238,20 +238,22 @@ void addPositionScale(Figure& figure, std::uint32_t ringSize, RingFace& face, do
 
 std::vector<LegendItem> circleLegend(const Scene& scene) {
     std::vector<LegendItem> legend;
-    const auto addItem = [&](const char* text, const Shape& shape, const Style& style) {
-        legend.push_back({text, [=](Mark& mark) { mark.add("icon", shape, style); }});
+    const auto addItem = [&](const char* id, const char* text, const Shape& shape,
+                             const Style& style) {
+        legend.push_back({id, text, [=](Mark& mark) { mark.add("icon", shape, style); }});
     };
     if (!scene.summary->moves.empty())
-        addItem("changed owner", Box{{-8, -5, 16, 10}, 3}, outlined(Ink::lit, Ink::text, 1));
+        addItem("moved-arc", "changed owner", Box{{-8, -5, 16, 10}, 3},
+                outlined(Ink::lit, Ink::text, 1));
     if (!scene.summary->points.empty()) {
-        hasVirtualNodes(scene)
-            ? addItem("virtual node", segment({0, -6}, {0, 6}), stroked(Ink::muted, 2))
-            : addItem("server", Circle{{}, 7}, filled(Ink::muted));
+        hasVirtualNodes(scene) ? addItem("virtual-node", "virtual node", segment({0, -6}, {0, 6}),
+                                         stroked(Ink::muted, 2))
+                               : addItem("server", "server", Circle{{}, 7}, filled(Ink::muted));
     }
-    if (scene.keys().size() <= maxDots) addItem("key", Circle{{}, 3.5}, filled(Ink::muted));
+    if (scene.keys().size() <= maxDots) addItem("key", "key", Circle{{}, 3.5}, filled(Ink::muted));
     if (scene.holders().size() > 1)
-        legend.push_back(
-            {"replica number", [](Mark& mark) { addBadge(mark, "badge", {}, 1, Ink::muted); }});
+        legend.push_back({"replica-number", "replica number",
+                          [](Mark& mark) { addBadge(mark, "badge", {}, 1, Ink::muted); }});
     return legend;
 }
 

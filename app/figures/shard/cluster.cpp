@@ -342,7 +342,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     cluster.decorate = [&world](Figure& figure, const NodeGraph& graph) {
         addTraysAndMoves(figure, graph, world);
     };
-    cluster.legend = {{"Cards show each shard's rows and each client's last result."}};
+    cluster.legend = {{"cards", "Cards show each shard's rows and each client's last result."}};
     return cluster;
 }
 

@@ -86,9 +86,9 @@ Panel bankPanel(const Moment& moment, const ViewState& view) {
         message.reveals = "in-flight.SERVER.SERVER";
     };
     if (world.snapshot.number > 0)
-        cluster.legend = {{"being recorded", channelIcon(9, true, true)},
-                          {"recorded", channelIcon(9, true, false)}};
-    if (world.processes.size() > 3) cluster.legend.push_back({"M is a marker."});
+        cluster.legend = {{"recording", "being recorded", channelIcon(9, true, true)},
+                          {"recorded", "recorded", channelIcon(9, true, false)}};
+    if (world.processes.size() > 3) cluster.legend.push_back({"marker", "M is a marker."});
     return cardGraphPanel(std::move(cluster), moment, view);
 }
 
