@@ -9,7 +9,9 @@ extern "C" {
 }
 
 #include <algorithm>
+#include <array>
 #include <memory>
+#include <utility>
 
 namespace lockstep::exporting {
 namespace {
@@ -67,25 +69,43 @@ public:
         return openCodec(format) && openFile(format) && openPicture(format);
     }
 
-    bool setPicture(const std::uint8_t* pixels, int bytesALine) override {
+    bool setLines(const std::uint8_t* pixels, int bytesALine, int top, int bottom) override {
         // The encoder may still look at the last one.
         if (av_frame_make_writable(frame_.get()) < 0) return false;
-        return sws_scale(scaler_.get(), &pixels, &bytesALine, 0, codec_->height, frame_->data,
-                         frame_->linesize) == codec_->height;
+        isChanged_ = true;
+        for (std::ptrdiff_t line = top - top % stripLines; line < bottom; line += stripLines) {
+            const std::uint8_t* from = pixels + line * bytesALine;
+            const std::array to{frame_->data[0] + line * frame_->linesize[0],
+                                frame_->data[1] + line / 2 * frame_->linesize[1],
+                                frame_->data[2] + line / 2 * frame_->linesize[2],
+                                static_cast<std::uint8_t*>(nullptr)};
+            const std::array<const std::uint8_t*, 4> source{from};
+            const std::array<int, 4> stride{bytesALine};
+            if (sws_scale(scaler_.get(), source.data(), stride.data(), 0, stripLines, to.data(),
+                          frame_->linesize) != stripLines)
+                return false;
+        }
+        return true;
     }
 
+    // Most of a video is a picture at rest, which is encoded only a few times per second.
     bool addFrame() override {
-        frame_->pts = next_++;
-        return encode(frame_.get());
+        const std::int64_t now = next_++;
+        if (!std::exchange(isChanged_, false) && now - frame_->pts < maxFrameGap) return true;
+        return encodeAt(now);
     }
 
     std::string finish() override {
-        const bool isWritten = next_ > 0 && encode(nullptr) && av_write_trailer(file_.get()) >= 0;
+        const bool isWritten = next_ > 0 && (frame_->pts == next_ - 1 || encodeAt(next_ - 1)) &&
+                               encode(nullptr) && av_write_trailer(file_.get()) >= 0;
         avio_flush(out_.get());
         return isWritten ? std::move(memory_.bytes) : std::string();
     }
 
 private:
+    static constexpr int stripLines = 2;  // which share their colors
+    static constexpr int maxFrameGap = 15;
+
     bool openCodec(const FilmFormat& format) {
         const AVCodec* codec = avcodec_find_encoder_by_name("libx264");
         codec_.reset(codec ? avcodec_alloc_context3(codec) : nullptr);
@@ -101,6 +121,8 @@ private:
         codec_->color_primaries = AVCOL_PRI_BT709;
         codec_->color_trc = AVCOL_TRC_BT709;
         codec_->gop_size = 2 * format.framesASecond;
+        // With gaps between frames, reordering them would shorten the video.
+        codec_->max_b_frames = 0;
         // With a number of its own each machine would write other bytes.
         codec_->thread_count = 4;
         codec_->flags |= AV_CODEC_FLAG_GLOBAL_HEADER;
@@ -142,8 +164,8 @@ private:
         packet_.reset(av_packet_alloc());
         // Else the bytes depend on where in memory the picture lies.
         constexpr int exact = SWS_AREA | SWS_BITEXACT | SWS_ACCURATE_RND;
-        scaler_.reset(sws_getContext(format.width, format.height, AV_PIX_FMT_BGR0, format.width,
-                                     format.height, AV_PIX_FMT_YUV420P, exact, nullptr, nullptr,
+        scaler_.reset(sws_getContext(format.width, stripLines, AV_PIX_FMT_BGR0, format.width,
+                                     stripLines, AV_PIX_FMT_YUV420P, exact, nullptr, nullptr,
                                      nullptr));
         if (!frame_ || !packet_ || !scaler_) return false;
         const int* colors = sws_getCoefficients(SWS_CS_ITU709);
@@ -153,6 +175,11 @@ private:
         frame_->width = format.width;
         frame_->height = format.height;
         return av_frame_get_buffer(frame_.get(), 0) >= 0;
+    }
+
+    bool encodeAt(std::int64_t frame) {
+        frame_->pts = frame;
+        return encode(frame_.get());
     }
 
     // Null: there are no more frames, and what is still held back comes.
@@ -176,6 +203,7 @@ private:
     Owned<SwsContext> scaler_;
     AVStream* stream_ = nullptr;  // the file owns it
     std::int64_t next_ = 0;
+    bool isChanged_ = false;
 };
 
 }  // namespace

@@ -20,8 +20,9 @@ class H264 {
 public:
     virtual ~H264() = default;
 
-    // Takes the picture that the next frames show: lines of 32-bit pixels with blue lowest.
-    virtual bool setPicture(const std::uint8_t* pixels, int bytesALine) = 0;
+    // Replaces the lines from `top` up to `bottom` of the picture that the next frames show. The
+    // pixels are those of the whole picture, with 32 bits each and blue lowest.
+    virtual bool setLines(const std::uint8_t* pixels, int bytesALine, int top, int bottom) = 0;
     virtual bool addFrame() = 0;
     // The whole file; empty if something went wrong.
     virtual std::string finish() = 0;

@@ -53,8 +53,10 @@ protected:
                 begin({picture.width(), picture.height(), filmRate, title_}, folder_, fault_);
             if (!encoder_) return false;
         }
+        const QRect bounds = changed.boundingRect();
         if (!changed.isEmpty() &&
-            !encoder_->setPicture(picture.constBits(), static_cast<int>(picture.bytesPerLine())))
+            !encoder_->setLines(picture.constBits(), static_cast<int>(picture.bytesPerLine()),
+                                bounds.top(), bounds.bottom() + 1))
             return false;
         for (int frame = 0; frame < frames; ++frame)
             if (!encoder_->addFrame()) return false;
