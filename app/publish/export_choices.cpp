@@ -2,6 +2,8 @@
 #include "publish/export_choices.h"
 
 #include <fmt/format.h>
+#include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "figures/picture.h"
@@ -18,6 +20,15 @@ using session::FormPanel;
 // These numbers are stored in the settings.
 constexpr int automaticSizeCode = -1;
 constexpr int outlinesCode = 100;
+constexpr std::array storedLists{"extent", "format", "size", "theme"};
+constexpr std::array storedCheckboxes{&ExportChoices::text,  &ExportChoices::tables,
+                                      &ExportChoices::crop,  &ExportChoices::transparent,
+                                      &ExportChoices::notes, &ExportChoices::isBuild};
+
+std::size_t fieldIndex(const figures::Form& form, std::string_view name) {
+    const auto found = std::ranges::find(form.fields, name, &figures::FormField::name);
+    return static_cast<std::size_t>(found - form.fields.begin());
+}
 
 constexpr int formatCode(exporting::Format format, bool outlines = false) {
     return static_cast<int>(format) + (outlines ? outlinesCode : 0);
@@ -53,19 +64,25 @@ FormPanel::Options<Extent> extentOptions(const ExportSource& source) {
             {Extent::strip, "Four steps on one page"}};
 }
 
-FormPanel::Options<int> formatOptions(bool isDesktop) {
+void addFormat(FormPanel& panel, ExportChoices& choices, ExportPlatform platform,
+               bool hasMotion = true) {
     using exporting::Format;
-    FormPanel::Options<int> options{{formatCode(Format::pptx), "PowerPoint"},
-                                    {formatCode(Format::pdf), isDesktop ? "PDF" : "PDF or paper"},
-                                    {formatCode(Format::svg), "SVG for the web"},
-                                    {formatCode(Format::svg, true), "SVG for office apps"},
-                                    {formatCode(Format::png), "PNG"}};
-    if (isDesktop) {
-        options.insert(options.begin() + 1, {{formatCode(Format::html), "Web page"},
-                                             {formatCode(Format::mp4), "Video (MP4)"},
-                                             {formatCode(Format::gif), "Animated GIF"}});
+    const bool isDesktop = platform == ExportPlatform::desktop;
+    FormPanel::Options<int> options{{formatCode(Format::pptx), "PowerPoint"}};
+    if (isDesktop) options.emplace_back(formatCode(Format::html), "Web page");
+    if (isDesktop && hasMotion) {
+        options.emplace_back(formatCode(Format::mp4), "Video (MP4)");
+        options.emplace_back(formatCode(Format::gif), "Animated GIF");
     }
-    return options;
+    options.insert(options.end(), {{formatCode(Format::pdf), isDesktop ? "PDF" : "PDF or paper"},
+                                   {formatCode(Format::svg), "SVG for the web"},
+                                   {formatCode(Format::svg, true), "SVG for office apps"},
+                                   {formatCode(Format::png), "PNG"}});
+    panel.addList("format", "Format", formatCode(choices.format, choices.outlines), options,
+                  [&choices](int code) {
+                      choices.format = static_cast<Format>(code % outlinesCode);
+                      choices.outlines = code >= outlinesCode;
+                  });
 }
 
 void addStepField(FormPanel& panel, const char* name, const char* label, Step& step, Step last) {
@@ -76,9 +93,8 @@ void addStepField(FormPanel& panel, const char* name, const char* label, Step& s
               [&step](const std::string& value) { step = static_cast<Step>(std::stoull(value)); });
 }
 
-void addSizeAndTheme(FormPanel& panel, const ExportSource& source, ExportChoices& choices) {
+void addSize(FormPanel& panel, const ExportSource& source, ExportChoices& choices) {
     using slides::Use;
-    using Theme = theme::Kind;
     FormPanel::Options<int> sizes{
         {automaticSizeCode, choices.isViewPicture() ? "As on screen" : "Automatic"},
         {sizeCode(Use::slide), "Full slide"},
@@ -92,6 +108,10 @@ void addSizeAndTheme(FormPanel& panel, const ExportSource& source, ExportChoices
     };
     panel.addList("size", "Size", sizeCode(choices.use), sizes, setSize).isEnabled =
         isPicture(choices.format);
+}
+
+void addTheme(FormPanel& panel, ExportChoices& choices) {
+    using Theme = theme::Kind;
     panel.addList("theme", "Theme", choices.theme,
                   {{Theme::projector, "Projector"},
                    {Theme::print, "Print"},
@@ -143,45 +163,74 @@ figures::Form exportForm(const ExportSource& source, ExportChoices& choices,
     FormPanel panel;
     panel.addList("extent", "Content", choices.extent, extentOptions(source),
                   [&choices](Extent extent) { choices.extent = extent; });
-    panel.addList("format", "Format", formatCode(choices.format, choices.outlines),
-                  formatOptions(platform == ExportPlatform::desktop), [&choices](int code) {
-                      choices.format = static_cast<exporting::Format>(code % outlinesCode);
-                      choices.outlines = code >= outlinesCode;
-                  });
+    addFormat(panel, choices, platform);
     if (hasStepRange(source, choices)) {
         addStepField(panel, "from", "From step", choices.from, *source.lastStep());
         addStepField(panel, "to", "To step", choices.to, *source.lastStep());
     }
-    addSizeAndTheme(panel, source, choices);
+    addSize(panel, source, choices);
+    addTheme(panel, choices);
     addExportCheckboxes(panel, source, choices, platform);
     return panel.form();
 }
 
-std::vector<std::string> storedChoices(const ExportChoices& choices) {
+ExportChoices defaultPictureChoices() {
+    ExportChoices choices;
+    choices.extent = Extent::moment;
+    choices.format = exporting::Format::svg;
+    choices.outlines = true;
+    return choices;
+}
+
+figures::Form pictureForm(PictureKind kind, ExportChoices& choices, ExportPlatform platform) {
+    using exporting::Format;
+    const bool isDesktop = platform == ExportPlatform::desktop;
+    FormPanel panel;
+    addFormat(panel, choices, platform, kind == PictureKind::figure);
+    if (kind == PictureKind::plain && isDesktop) addTheme(panel, choices);
+    if (kind == PictureKind::figure &&
+        (isDesktop || choices.format == Format::pptx || choices.format == Format::pdf)) {
+        const bool isAlwaysBuild = isVideo(choices.format);
+        panel
+            .addCheckbox("build", "Reveal click by click", choices.isBuild || isAlwaysBuild,
+                         [&choices](bool isOn) { choices.isBuild = isOn; })
+            .isEnabled = !isAlwaysBuild;
+    }
+    if (isDesktop) {
+        panel.addCheckbox("transparent", "Transparent background", choices.transparent,
+                          [&choices](bool isOn) { choices.transparent = isOn; });
+    }
+    return panel.form();
+}
+
+void chooseFormat(const figures::Form& form, exporting::Format format, bool outlines) {
+    session::setPanelField(form, fieldIndex(form, "format"),
+                           std::to_string(formatCode(format, outlines)));
+}
+
+std::vector<std::string> storedChoices(const figures::Form& form, const ExportChoices& choices,
+                                       const std::vector<std::string>& earlier) {
     std::vector<std::string> stored;
-    for (const int code :
-         {static_cast<int>(choices.extent), formatCode(choices.format, choices.outlines),
-          sizeCode(choices.use), static_cast<int>(choices.theme)})
-        stored.push_back(std::to_string(code));
-    for (const bool isOn :
-         {choices.text, choices.tables, choices.crop, choices.transparent, choices.notes})
-        stored.emplace_back(isOn ? "1" : "0");
+    for (const char* name : storedLists) {
+        const std::size_t index = fieldIndex(form, name);
+        if (index < form.fields.size())
+            stored.push_back(form.fields[index].value);
+        else
+            stored.push_back(stored.size() < earlier.size() ? earlier[stored.size()] : "");
+    }
+    for (const auto checkbox : storedCheckboxes)
+        stored.emplace_back(choices.*checkbox ? "1" : "0");
     return stored;
 }
 
-ExportChoices restoredChoices(const ExportSource& source, const std::vector<std::string>& stored) {
-    constexpr std::size_t minStored = 8;  // 0.3.0 did not store `notes`
-    ExportChoices choices = defaultChoices(source);
-    if (stored.size() < minStored) return choices;
-    const figures::Form form = exportForm(source, choices);
+// Earlier versions stored fewer checkboxes.
+void restoreChoices(const figures::Form& form, ExportChoices& choices,
+                    const std::vector<std::string>& stored) {
     auto next = stored.begin();
-    for (std::size_t i = 0; i < form.fields.size(); ++i)
-        if (form.fields[i].kind == figures::FormField::Kind::list)
-            session::setPanelField(form, i, *next++);
-    for (bool* isOn :
-         {&choices.text, &choices.tables, &choices.crop, &choices.transparent, &choices.notes})
-        if (next != stored.end()) *isOn = *next++ == "1";
-    return choices;
+    for (const char* name : storedLists)
+        if (next != stored.end()) session::setPanelField(form, fieldIndex(form, name), *next++);
+    for (const auto checkbox : storedCheckboxes)
+        if (next != stored.end()) choices.*checkbox = *next++ == "1";
 }
 
 std::vector<SlideChoice> slideChoices(ExportSource& source, const ExportChoices& choices) {

@@ -30,6 +30,7 @@ struct ExportChoices {
     bool subtitles = false;   // replaces it for a video
     bool transparent = false;
     bool outlines = false;  // for SVG, because office programs ignore embedded fonts
+    bool isBuild = false;   // reveals a figure click by click
 
     bool isDeck() const { return extent != Extent::moment && extent != Extent::strip; }
     bool isViewPicture() const { return extent == Extent::moment && exporting::isPicture(format); }
@@ -43,9 +44,25 @@ ExportChoices defaultChoices(const ExportSource& source);
 // The dialog's fields, which change `choices`. Build the form again after each change.
 figures::Form exportForm(const ExportSource& source, ExportChoices& choices,
                          ExportPlatform platform = ExportPlatform::desktop);
-// The choices as the desktop's settings store them. Any that are not offered are not restored.
-std::vector<std::string> storedChoices(const ExportChoices& choices);
-ExportChoices restoredChoices(const ExportSource& source, const std::vector<std::string>& stored);
+
+// A picture that is already laid out. A figure of the builder has its own theme, and can be a
+// build.
+enum class PictureKind { plain, figure };
+
+ExportChoices defaultPictureChoices();
+figures::Form pictureForm(PictureKind kind, ExportChoices& choices,
+                          ExportPlatform platform = ExportPlatform::desktop);
+
+// Does nothing if the form does not offer that format.
+void chooseFormat(const figures::Form& form, exporting::Format format, bool outlines = false);
+
+// The choices as the desktop's settings store them. A list that `form` lacks keeps its `earlier`
+// value, so that exporting a picture does not reset the choices for slides.
+std::vector<std::string> storedChoices(const figures::Form& form, const ExportChoices& choices,
+                                       const std::vector<std::string>& earlier = {});
+// `form` is the one that changes `choices`. A value that it does not offer is not restored.
+void restoreChoices(const figures::Form& form, ExportChoices& choices,
+                    const std::vector<std::string>& stored);
 
 // The dialog's list of slides to check. Empty if the content is not a run's stops.
 std::vector<SlideChoice> slideChoices(ExportSource& source, const ExportChoices& choices);

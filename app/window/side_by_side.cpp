@@ -8,6 +8,7 @@
 
 #include "figures/picture.h"
 #include "session/playback/cue.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/icons.h"
@@ -37,7 +38,7 @@ SideBySide::SideBySide(const Catalog& catalog, const figures::FigureCatalog& fig
         side.stage = new StageView(*side.session, look_, figures, nullptr, this);
         connect(side.stage, &StageView::menuOpening, this, [this](QMenu& menu) {
             addPictureActions(
-                menu, tr("both runs"), [both = picture()] { return both; }, this);
+                menu, tr("both runs"), [both = picture()] { return both; }, look_, this);
         });
         grid->addWidget(side.header->parentWidget(), 0, column);
         grid->addWidget(side.stage, 1, column);
@@ -68,8 +69,9 @@ bool SideBySide::event(QEvent* event) {
     const bool copies = key == QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_C);
     if (!copies && key != QKeyCombination(Qt::ControlModifier, Qt::Key_E))
         return QWidget::event(event);
-    if (event->type() == QEvent::KeyPress)
-        copies ? copyPicture(picture()) : savePicture(picture(), this);
+    if (event->type() == QEvent::KeyPress && copies) copyPicture(picture());
+    if (event->type() == QEvent::KeyPress && !copies)
+        openExportDialog(pictureSubject(picture()), look_, this);
     event->accept();
     return true;
 }

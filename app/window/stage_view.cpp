@@ -264,7 +264,7 @@ void StageView::openMenu(const QString& markId, std::optional<drawing::Point> at
         const QString title = QString::fromStdString(figures::panelTitle(panel.name));
         addPictureActions(
             menu, isEditor ? tr("this panel") : tr("%1 panel").arg(title),
-            [taken] { return taken; }, this);
+            [taken] { return taken; }, look_, this);
         Q_EMIT menuOpening(menu);
         if (!presenter.editorView && presenter.panels(viewport()).size() > 1)
             addPanelActions(*menu.addMenu(tr("Panels")));

@@ -336,7 +336,8 @@ void WindowCommands::bindFileCommands() {
         if (author_.isEditing()) return author_.exportSlides();
         parts_.presenting.exportRun();
         if (auto* dialog = parts_.window.findChild<ExportDialog*>())
-            dialog->offerBuilder(find(u"makeFigure"_s));
+            dialog->offer(ExportDialog::tr("Make a figure with several frames, or a worksheet…"),
+                          find(u"makeFigure"_s));
     });
     bind("copyImage", [this] { copyPicture(workspace_.stage(), parts_.banner); });
     bind("makeFigure", [this] { parts_.figureScreens.makeFigure(); });

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { chooseFrom } from './support/commands';
 import { linkTo, pointOf, position, startDrag } from './support/diagram';
+import { download as exportAs } from './support/exports';
 import { button, expect, expectAccessible, phone, reducedMotion, test } from './support/fixtures';
 import { lessonText, write } from './support/own_files';
 import { lockstep, player } from './support/programs';
@@ -97,7 +98,8 @@ test("the single file's workers get the same results as lockstep sweep", async (
     expect(readFileSync(await download(page, 'data as CSV'), 'utf8')).toBe(
         readFileSync(native, 'utf8'),
     );
-    expect(readFileSync(await download(page, 'chart as SVG'), 'utf8')).toContain('Round robin');
+    await chooseFrom(page, 'Export', 'Export the chart…');
+    expect(readFileSync(await exportAs(page, 'svg'), 'utf8')).toContain('Round robin');
 
     await chart(page).press('ArrowRight');
     await expect(button(page, 'Open this run')).toBeVisible();

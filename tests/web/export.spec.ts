@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test';
 import { linkTo } from './support/diagram';
 import {
     download,
+    downloadFigure,
     expectSamePptx,
     expectSameSvg,
     nativeExport,
@@ -141,16 +142,20 @@ test("gallery figures download as the desktop's files", async ({ page }) => {
         'breaker/trip-and-recover',
     ]) {
         await page.goto('#/teach');
-        await expect(button(page, 'Download')).toBeHidden();
+        await expect(button(page, 'Export…')).toBeHidden();
         await page.goto(`#/figure/${id}`);
-        await expectSameSvg(page, await download(page, 'svg'), nativeExport(id, 'native.svg'));
         await expectSameSvg(
             page,
-            await download(page, 'svgOffice'),
+            await downloadFigure(page, 'svg'),
+            nativeExport(id, 'native.svg'),
+        );
+        await expectSameSvg(
+            page,
+            await downloadFigure(page, 'svgOffice'),
             nativeExport(id, 'native.svg', '--outlines'),
         );
-        expectSamePptx(await download(page, 'pptx'), nativeExport(id, 'native.pptx'));
-        expect(pngSize(await download(page, 'png'))).toEqual(
+        expectSamePptx(await downloadFigure(page, 'pptx'), nativeExport(id, 'native.pptx'));
+        expect(pngSize(await downloadFigure(page, 'png'))).toEqual(
             pngSize(nativeExport(id, 'native.png')),
         );
     }

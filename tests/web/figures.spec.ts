@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { linkTo, pointOf, position, startDrag } from './support/diagram';
+import { download as exportAs, downloadFigure } from './support/exports';
 import { button, expect, expectAccessible, reducedMotion, test } from './support/fixtures';
 import { lockstep, player } from './support/programs';
 
@@ -81,12 +82,12 @@ test('the gallery draws what is in view, searches, copies and downloads', async 
     });
     expect(copied).toMatch(/<svg[^>]* viewBox=.*<path/s);
     for (const [format, start] of [
-        ['PNG', '\x89PNG'],
-        ['PPTX', 'PK\x03\x04'],
-        ['SVG Sharp', '<?xm'],
+        ['png', '\x89PNG'],
+        ['pptx', 'PK\x03\x04'],
+        ['svgOffice', '<?xm'],
     ] as const) {
-        await button(page, /^Download: .*Figure 8/).click();
-        const path = await download(button(page, new RegExp(`^${format}`)));
+        await button(page, /^Export: .*Figure 8/).click();
+        const path = await exportAs(page, format);
         expect(readFileSync(path, 'latin1').slice(0, 4)).toBe(start);
     }
 
@@ -118,8 +119,7 @@ test('captions, callouts and names reach the file, which the desktop draws alike
     await button(page, 'Redo').click();
     await expectAccessible(page);
 
-    await page.getByLabel('Format').selectOption('svg');
-    const svg = readFileSync(await download(button(page, 'Download')), 'utf8');
+    const svg = readFileSync(await downloadFigure(page, 'svg'), 'utf8');
     for (const text of ['&lt;b&gt;', 'Newest', 'Zürich']) expect(svg).toContain(text);
     const file = await download(button(page, 'Save for editing'));
     lockstep('export', file, '-o', `${file}.svg`);
@@ -216,6 +216,7 @@ test('a worksheet hides its answers and downloads with its solution', async ({ p
     await expect(preview(page)).toContainText('overwrites');
     const names: string[] = [];
     page.on('download', (file) => names.push(file.suggestedFilename()));
+    await button(page, 'Export…').click();
     await button(page, 'Download').click();
     await expect.poll(() => names.join(' ')).toMatch(/^(\S+)\.svg \1-solution\.svg$/);
     await page.getByRole('checkbox', { name: 'Captions' }).uncheck();
@@ -322,7 +323,8 @@ test('a figure prints as one page', async ({ page }) => {
             document.body.dataset.printed = 'yes';
         };
     });
-    await page.getByLabel('Format').selectOption('PDF');
+    await button(page, 'Export…').click();
+    await page.getByLabel('Format').selectOption('PDF or paper');
     await button(page, 'Print…').click();
     await expect(page.locator('.printed-slides svg').first()).toContainText('S5');
     await expect(page.locator('body')).toHaveAttribute('data-printed', 'yes');
@@ -331,7 +333,7 @@ test('a figure prints as one page', async ({ page }) => {
         preferCSSPageSize: true,
     });
     expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
-    await page.keyboard.press('Shift');
+    await page.keyboard.press('Escape');
     await expect(page.locator('.printed-slides')).toHaveCount(0);
 });
 
@@ -340,17 +342,25 @@ test('a build has a page or an animation for each frame', async ({ page }) => {
     await page.evaluate(() => {
         window.print = () => undefined;
     });
-    await page.getByLabel('Format').selectOption('PPTX build');
+    await button(page, 'Export…').click();
+    await page.getByLabel('Format').selectOption('PowerPoint');
+    await page.getByLabel('Reveal click by click').check();
+    await expect(page.getByRole('img', { name: 'Preview' })).toContainText('S5');
+    await expectAccessible(page);
     expect(await download(button(page, 'Download'))).toMatch(/-build\.pptx$/);
-    await page.getByLabel('Format').selectOption('PDF build');
+
+    await page.reload();
+    await button(page, 'Export…').click();
+    await expect(page.getByLabel('Reveal click by click')).toBeChecked();
+    await page.getByLabel('Format').selectOption('PDF or paper');
     await button(page, 'Print…').click();
     await expect(page.locator('.printed-slides > div')).toHaveCount(5);
 });
 
-test('the format is in view on a short screen', async ({ page }) => {
+test('Export is in view on a short screen', async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 641 });
     await page.goto(FIGURE_8);
-    await expect(page.getByLabel('Format')).toBeInViewport({ ratio: 1 });
+    await expect(button(page, 'Export…')).toBeInViewport({ ratio: 1 });
 });
 
 test('a figure is added to a new or an existing lecture', async ({ page }) => {

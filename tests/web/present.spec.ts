@@ -472,7 +472,9 @@ test.describe('tools', () => {
                     ])
                 )[0];
             await window.keyboard.press('Control+e');
-            const svg = readFileSync(await (await download(/SVG for the web/)).path(), 'utf8');
+            await button(window, 'Export this slide…').click();
+            await window.getByLabel('Format').selectOption('SVG for the web');
+            const svg = readFileSync(await (await download('Download')).path(), 'utf8');
             for (const text of ['>737<', '>S1<']) expect(svg).toContain(text);
             await window.keyboard.press('Control+e');
             await button(window, /^Export all slides/).click();

@@ -8,6 +8,7 @@
 #include <QUrl>
 
 #include "builder/gallery.h"
+#include "export_steps.h"
 #include "window/author/author.h"
 #include "window/author/editor.h"
 #include "window/author/files.h"
@@ -176,7 +177,8 @@ TEST_F(MakingAFigure, AClickElsewhereSubmitsAnEditorUnlessItHasAnError) {
 
 TEST_F(MakingAFigure, ANewFigureIsKeptOnceItIsExported) {
     startFigure();
-    ASSERT_TRUE(page().files().saveAs(home.filePath(u"mine.svg"_s)));
+    press(u"Export…"_s);
+    exportTo(home.filePath(u"mine.svg"_s));
     press(u"Close"_s);
     EXPECT_EQ(drafts().size(), 1U);
 }
@@ -226,10 +228,24 @@ TEST_F(MakingAFigure, AWorksheetComesWithItsSolution) {
     press(u"Copy"_s);
     EXPECT_EQ(QApplication::clipboard()->image().size(), worksheet.size());
     EXPECT_FALSE(QApplication::clipboard()->image() == worksheet);
-    ASSERT_TRUE(page().files().saveAs(home.filePath(u"quiz.svg"_s)));
+    press(u"Export…"_s);
+    exportTo(home.filePath(u"quiz.svg"_s));
     EXPECT_TRUE(QFileInfo::exists(home.filePath(u"quiz-solution.svg"_s)));
     const std::unique_ptr<QMimeData> dragged(page().dragData());
     EXPECT_TRUE(QFileInfo::exists(dragged->urls().value(0).toLocalFile()));
+}
+
+TEST_F(MakingAFigure, ABuildIsExportedAsNumberedImagesAndRemembered) {
+    ASSERT_TRUE(screens().open({"raft/figure-8-logs"}));
+    settle();
+    press(u"Export…"_s);
+    window->findChild<QAbstractButton*>(u"build"_s)->click();
+    const QString offered = window->findChild<window::ExportDialog*>()->path()->text();
+    EXPECT_TRUE(offered.endsWith(u"-%03d.svg"_s)) << offered.toStdString();
+    exportTo(home.filePath(u"stage-%03d.png"_s));
+    EXPECT_EQ(QDir(home.path()).entryList({u"stage-*.png"_s}).size(), 5);
+    press(u"Export…"_s);
+    EXPECT_TRUE(window->findChild<QAbstractButton*>(u"build"_s)->isChecked());
 }
 
 TEST_F(MakingAFigure, StartsFromSetUpOrALessonButNotFromAnOpenQuestion) {

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QFile>
 
+#include <QFileInfo>
+#include <QToolButton>
+
+#include "export_steps.h"
 #include "window/opened_window.h"
 #include "window/panels/charts_panel.h"
 
@@ -122,14 +126,14 @@ TEST_F(ChartsBeside, AClickGoesToThatTime) {
 TEST_F(ChartsBeside, EachIsSavedAsPictureAndNumbers) {
     open("breaker");
     callTwice();
-    for (const char* ending : {"svg", "pdf", "png", "csv"}) {
+    for (const char* ending : {"svg", "pdf", "png", "pptx"}) {
         const QString path = home.filePath(u"chart."_s + QLatin1String(ending));
-        EXPECT_EQ(panel().save(path), QString());
-        QFile file(path);
-        ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-        EXPECT_GT(file.size(), 20);
+        panel().findChild<QToolButton*>()->click();
+        exportTo(path);
+        EXPECT_GT(QFileInfo(path).size(), 20);
     }
-    EXPECT_TRUE(panel().save(home.filePath(u"chart.doc"_s)).contains(u".svg"_s));
+    EXPECT_EQ(panel().saveData(home.filePath(u"chart.csv"_s)), QString());
+    EXPECT_GT(QFileInfo(home.filePath(u"chart.csv"_s)).size(), 20);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <QClipboard>
 #include <QFile>
 
+#include "export_steps.h"
 #include "window/dialogs/export_dialog.h"
 #include "window/opened_window.h"
 #include "window/panels/space_time_view.h"
@@ -66,6 +67,21 @@ TEST_F(Copying, TheContextMenuCopiesOnePanelCropped) {
     EXPECT_LT(clipboardArea(), whole / 2);
     EXPECT_TRUE(clipboardSvg().contains("\"S5\""));
     EXPECT_FALSE(clipboardSvg().contains("\"leader"));
+}
+
+TEST_F(Copying, TheContextMenuExportsOnePanelThroughTheExportDialog) {
+    enterWithLog();
+    workspace().stage().stage()->requestMenu(u"log/header"_s);
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    ASSERT_TRUE(menu && entry(menu, u"Export Logs panel…"_s));
+    entry(menu, u"Export Logs panel…"_s)->trigger();
+    menu->close();
+    QFile file(home.filePath(u"logs.html"_s));
+    exportTo(file.fileName());
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const QByteArray page = file.readAll();
+    EXPECT_TRUE(page.contains(">S5<"));
+    EXPECT_FALSE(page.contains(">leader"));
 }
 
 TEST_F(Copying, TheOpenSpaceTimeDiagramIsExportedWithItsFilter) {

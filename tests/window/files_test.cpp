@@ -403,7 +403,7 @@ TEST_F(Files, TheExportFormRestoresOldChoicesAndKeepsStepsWithinTheRun) {
     window::Settings().setExportChoices(stored);
     key(Qt::Key_E, Qt::ControlModifier);
     auto* dialog = window->findChild<window::ExportDialog*>();
-    EXPECT_EQ(dialog->choices(), stored << u"1"_s);
+    EXPECT_EQ(dialog->choices(), stored << u"1"_s << u"0"_s);
     auto* first = dialog->findChild<QLineEdit*>(u"from"_s);
     ASSERT_NE(first, nullptr);
     QTest::keyClicks(first, u"99999"_s);

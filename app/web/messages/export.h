@@ -17,7 +17,13 @@ struct OnScreen {
     bool screen;
 };
 
-using ExportSource = std::variant<LessonId, OnScreen>;
+// The page exports it with another query, in the format that the dialog's preview names.
+struct OnePicture {
+    std::string picture;  // its title
+    bool hasBuild;
+};
+
+using ExportSource = std::variant<LessonId, OnScreen, OnePicture>;
 
 struct Raster {
     std::int64_t width;
@@ -54,7 +60,8 @@ struct ExportPreview {
     Form form;
     std::string error;
     bool canCopy;
-    bool prints;
+    ExportFormat format;
+    bool isBuild;
     std::vector<SlideChoice> slides;
     std::optional<std::string> svg = {};
     std::optional<std::string> caption = {};
@@ -88,6 +95,7 @@ namespace lockstep::web::request {
 struct BeginExport : Query<std::variant<msg::ExportNames, msg::Failure>> {
     msg::ExportSource source;
     std::optional<msg::ExportFormat> format;
+    std::optional<bool> isBuild;
 };
 struct SetExportField : Query<void>, msg::FieldChange {};
 struct ToggleExportSlide : Query<void> {

@@ -20,7 +20,11 @@ export interface TeachingTools<Store> {
     OwnFiles: FunctionComponent<{ hidesIfEmpty?: boolean }>;
     /** Throws if the link is damaged. */
     pageOf: (store: Store, parts: string[], query: URLSearchParams) => Promise<VNode>;
-    openExport: (store: Store, source: { lesson: string } | { screen: true }) => void;
+    openExport: (
+        store: Store,
+        source: { lesson: string } | { screen: true },
+        options?: { link: { label: string; run: () => void } },
+    ) => void;
     /** Tells the user the outcome. */
     copyScreen: (store: Store) => Promise<unknown>;
     makeFigure: (store: Store) => Promise<void>;

@@ -47,6 +47,14 @@ public:
 
     request::BeginExport::Result begin(const request::BeginExport& request) {
         end();
+        if (const auto* picture = std::get_if<msg::OnePicture>(&request.source)) {
+            picture_ =
+                picture->hasBuild ? publish::PictureKind::figure : publish::PictureKind::plain;
+            choices_ = publish::defaultPictureChoices();
+            choices_.isBuild = request.isBuild.value_or(false);
+            if (request.format) choose(*request.format);
+            return msg::ExportNames{.title = picture->picture};
+        }
         if (const std::string error = open(request); !error.empty()) return msg::Failure{error};
         const bool isScreen = source_->screen().has_value();
         choices_ = defaultChoices(*source_);
@@ -58,7 +66,7 @@ public:
             choices_.from = 0;
             choices_.to = source_->lastStep().value_or(0);
         }
-        if (request.format) choices_.format = writerFormat(*request.format);
+        if (request.format) choose(*request.format);
         if (!hasNotes_) choices_.notes = choices_.notesPages = false;
         return msg::ExportNames{.title = source_->title()};
     }
@@ -78,6 +86,16 @@ public:
     }
 
     msg::ExportPreview preview() {
+        if (picture_) {
+            const figures::Form fields = form();
+            const bool isBuild = choices_.isBuild && fields.fields.back().name == "build";
+            return {.form = panelMessage(fields),
+                    .error = "",
+                    .canCopy = true,
+                    .format = chosenFormat(choices_),
+                    .isBuild = isBuild,
+                    .slides = {}};
+        }
         publish::ExportSource& source = source_.value();
         const publish::ExportChoices& choices = choices_;
         const std::vector<slides::Slide> chosen = previewedSlides(source, choices);
@@ -93,7 +111,8 @@ public:
         msg::ExportPreview result{.form = panelMessage(form()),
                                   .error = error,
                                   .canCopy = !choices.isDeck(),
-                                  .prints = choices.format == exporting::Format::pdf,
+                                  .format = chosenFormat(choices),
+                                  .isBuild = false,
                                   .slides = slideChoices(source, choices)};
         if (!error.empty()) return result;
         drawing::Figure figure =
@@ -129,9 +148,14 @@ public:
     void end() {
         job_.reset();
         source_.reset();
+        picture_.reset();
     }
 
 private:
+    void choose(msg::ExportFormat format) {
+        publish::chooseFormat(form(), writerFormat(format), format == msg::ExportFormat::svgOffice);
+    }
+
     // Returns an error message, which is empty on success.
     std::string open(const request::BeginExport& request) {
         const Context& context = engine_.context;
@@ -154,6 +178,7 @@ private:
 
     figures::Form form() {
         using Platform = publish::ExportPlatform;
+        if (picture_) return pictureForm(*picture_, choices_, Platform::browser);
         return exportForm(source_.value(), choices_,
                           hasNotes_ ? Platform::browser : Platform::browserWithoutNotes);
     }
@@ -164,6 +189,7 @@ private:
     // A teacher usually exports several diagrams in the same way.
     std::optional<publish::ExportChoices> lastScreenChoices_;
     std::optional<publish::ExportSource> source_;
+    std::optional<publish::PictureKind> picture_;  // instead of `source_`
     std::optional<ExportJob> job_;
 };
 

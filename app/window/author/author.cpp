@@ -223,9 +223,9 @@ void Author::exportSlides() {
     const auto lesson = files_->toLesson();
     if (!lesson) return;
     parts_.session.playback().pause();
-    const ExportDialog* dialog =
-        openExportDialog({parts_.session.catalog(), std::nullopt, lesson->lesson}, parts_.figures,
-                         parts_.look, parts_.settings, &parts_.window);
+    const ExportDialog* dialog = openExportDialog(
+        slidesSubject({parts_.session.catalog(), std::nullopt, lesson->lesson}, parts_.figures),
+        parts_.look, &parts_.window);
     connect(dialog, &ExportDialog::saved, this,
             [this](const QString& path, const QString& warning) {
                 const QString name = QDir::toNativeSeparators(path);

@@ -9,12 +9,13 @@
 #include <algorithm>
 
 #include "builder/options.h"
-#include "publish/save_document.h"
 #include "session/diagram/form_input.h"
+#include "window/builder/figure_export.h"
 #include "window/builder/figure_preview.h"
 #include "window/builder/frames_panel.h"
 #include "window/call_later.h"
 #include "window/commands.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/forms/form_fields.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"
@@ -48,9 +49,6 @@ BuilderPage::BuilderPage(builder::Document document, const figures::TopicFigures
     setFocusPolicy(Qt::NoFocus);
     setContextMenuPolicy(Qt::ActionsContextMenu);
     setWidgetResizable(true);
-    const QString lastFormat = QFileInfo(settings.lastPicture()).suffix();
-    for (const FigureFormat& format : figureFormats())
-        if (format_.isEmpty() || format.extension == lastFormat) format_ = format.extension;
     auto* content = new QWidget(this);
     QWidget* upper = buildPreview(content);
     frames_ = new FramesPanel(controller_, look, content);
@@ -154,12 +152,15 @@ void BuilderPage::buildSide(QWidget* parent) {
     setRole(side_, "side");
     options_ = new FormFields(
         look_, side_,
-        [this](std::size_t index, const std::string& value, bool) { setOption(index, value); },
+        [this](std::size_t index, const std::string& value, bool) {
+            session::setPanelField(optionsForm(controller_), index, value);
+            options_->showForm(optionsForm(controller_));
+        },
         [this](std::size_t index, const QWidget& button) {
             popups_.openBelow(optionsForm(controller_).buttons.at(index).press(), button);
         });
     options_->setContentsMargins(18, 6, 18, 10);
-    showOptions();
+    options_->showForm(optionsForm(controller_));
     QScrollArea* area = makeScrollArea(options_, side_);
     area->setFocusPolicy(Qt::NoFocus);
     area->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -167,8 +168,9 @@ void BuilderPage::buildSide(QWidget* parent) {
     auto* footer = new QWidget(side_);
     setRole(footer, "footer");
     QAction* copying = addCommand(tr("Copy"), {u"copyImage"_s}, [this] { copy(); });
-    QAction* saving = addCommand(tr("Save…"), {u"export"_s, u"saveAs"_s},
-                                 [this] { files_.chooseAndSave(format_); });
+    QAction* saving =
+        addCommand(tr("Export…"), {u"export"_s}, [this] { files_.openExport(look_, side_); });
+    addCommand(tr("Save as…"), {u"saveAs"_s}, [this] { files_.chooseAndSave(); });
     QAction* closing = addCommand(tr("Close"), {u"close"_s}, [this] { Q_EMIT closeRequested(); });
     QWidget* lecture = buildLectureButton(footer);
     auto* buttons = rowIn(nullptr, {}, 8);
@@ -181,25 +183,6 @@ void BuilderPage::buildSide(QWidget* parent) {
     addToBox(columnIn(side_, {1, 0, 0, 0}), {{area, 1}, footer});
 }
 
-void BuilderPage::setOption(std::size_t index, const std::string& value) {
-    const figures::Form form = optionsForm(controller_);
-    if (index == form.fields.size()) format_ = QString::fromStdString(value);
-    session::setPanelField(form, index, value);
-    showOptions();
-}
-
-// The format is not part of the figure, so this page adds its field.
-void BuilderPage::showOptions() {
-    figures::FormField formats{"Format", figures::FormField::Kind::list, format_.toStdString()};
-    formats.name = "format";
-    formats.isHalfWidth = true;
-    for (const FigureFormat& format : figureFormats())
-        formats.choices.push_back({format.id().toStdString(), format.name.toStdString()});
-    figures::Form form = optionsForm(controller_);
-    form.fields.push_back(formats);
-    options_->showForm(form);
-}
-
 void BuilderPage::applyLook() {
     side_->setFixedWidth(look_.pixels(260) + 48);
     widget()->setMinimumSize(look_.pixels(790), look_.pixels(480));
@@ -209,7 +192,7 @@ void BuilderPage::refresh() {
     warning_->setText(QString::fromStdString(previewWarning(controller_)));
     undo_->setEnabled(controller_.canUndo());
     redo_->setEnabled(controller_.canRedo());
-    showOptions();
+    options_->showForm(optionsForm(controller_));
     showStatus({});
 }
 
@@ -235,21 +218,20 @@ QMimeData* BuilderPage::dragData() {
     QMimeData* dragged = pictureData(figure, file);
     const QString name =
         files_.baseName() + (controller_.showsSolution() ? u"-solution."_s : u"."_s);
-    file.format = exporting::formatOf(name + format_).value_or(exporting::Format::png);
+    FigureSubject subject(controller_, name);
+    const publish::ExportChoices last = subject.initialChoices(lastExportChoices());
+    file.format = last.format;
     // A drag cannot wait for a video.
     if (isVideo(file.format)) file.format = exporting::Format::png;
     if (file.format == exporting::Format::png)
         file.scale = slides::roomFor(controller_.document().size).dots;
-    // Office programs ignore the fonts in an SVG file.
-    file.outlines = file.format == exporting::Format::svg;
+    file.outlines = last.outlines;
     if (!dragFolder_) dragFolder_.emplace();
     file.path = dragFolder_->filePath(name + exporting::endingOf(file.format));
-    const bool isBuild = format_ == FigureFormat{{}, exporting::endingOf(file.format), true}.id();
-    const exporting::Result saved =
-        isBuild && !controller_.showsSolution()
-            ? publish::saveDocument(controller_.document(), controller_.topic(),
-                                    {.path = file.path, .isBuild = true})
-            : exporting::exportFigure(figure, file);
+    const bool isBuild = last.isBuild && !isVideo(last.format) && !subject.isNumbered(last);
+    const exporting::Result saved = isBuild && !controller_.showsSolution()
+                                        ? subject.write(last, file, {})
+                                        : exporting::exportFigure(figure, file);
     if (saved) dragged->setUrls({QUrl::fromLocalFile(file.path)});
     return dragged;
 }

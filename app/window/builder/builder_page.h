@@ -35,7 +35,7 @@ public:
     FigurePreview& preview() { return *preview_; }
     FramesPanel& frames() { return *frames_; }
     std::vector<QWidget*> areas() const;
-    // The picture, and a file in the chosen format. The caller owns the result.
+    // The picture, and a file in the format of the last export. The caller owns the result.
     QMimeData* dragData();
 
 Q_SIGNALS:
@@ -49,8 +49,6 @@ private:
     QWidget* buildSolutionSwitch(QWidget* parent);
     QWidget* buildLectureButton(QWidget* parent);
     void buildSide(QWidget* parent);
-    void setOption(std::size_t index, const std::string& value);
-    void showOptions();
     void applyLook();
     void refresh();
     void showStatus(const QString& message);
@@ -64,7 +62,6 @@ private:
     FormFields* options_ = nullptr;
     session::PopupHost popupHost_{controller_.changed};
     HostedPopups popups_{popupHost_, look_, this};
-    QString format_;  // see FigureFormat::id()
     QWidget* side_ = nullptr;
     QLabel* status_ = nullptr;
     BannerRow* warning_ = nullptr;

@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/builder/figure_files.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileDialog>
 #include <QMessageBox>
-#include <QProgressDialog>
 #include <utility>
 
 #include "builder/named_items.h"
 #include "builder/sources.h"
-#include "io/output_guard.h"
-#include "publish/save.h"
 #include "publish/save_document.h"
 #include "session/run/autosave.h"
+#include "window/builder/figure_export.h"
 #include "window/call_later.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/banner.h"
 
@@ -46,19 +44,6 @@ bool confirmLoss(QWidget* parent, const QString& question, QMessageBox::Standard
 }
 
 }  // namespace
-
-std::vector<FigureFormat> figureFormats() {
-    return {
-        {u"SVG"_s, u"svg"_s},
-        {u"PDF"_s, u"pdf"_s},
-        {u"PNG"_s, u"png"_s},
-        {u"PPTX"_s, u"pptx"_s},
-        {FigureFiles::tr("PPTX build"), u"pptx"_s, true},
-        {FigureFiles::tr("PDF build"), u"pdf"_s, true},
-        {u"GIF"_s, u"gif"_s},
-        {u"MP4"_s, u"mp4"_s},
-        {FigureFiles::tr("Editable figure"), QString::fromUtf8(builder::figureExtension).mid(1)}};
-}
 
 session::DraftFolder figureDrafts(io::SavedFiles& files) {
     return {&files, (Settings::dataFolder() + u"/figures"_s).toStdWString(), &figureDraftFormat,
@@ -181,90 +166,56 @@ bool FigureFiles::keep() {
     return true;
 }
 
-bool FigureFiles::saveAs(const QString& path, bool isBuild) {
-    // Office programs replace an SVG's fonts, which can cut off its captions.
-    publish::DocumentOutput output{path};
-    output.outlines = exporting::formatOf(path) == exporting::Format::svg;
-    output.isBuild = isBuild;
-    std::optional<QProgressDialog> progress;
-    if (const auto format = exporting::formatOf(path); format && isVideo(*format)) {
-        progress.emplace(tr("Exporting the video…"), tr("Cancel"), 0, 100, banner_.window());
-        progress->setWindowModality(Qt::WindowModal);
-        progress->show();
-        output.progress = [dialog = &*progress](double done) {
-            dialog->setValue(static_cast<int>(done * dialog->maximum()));
-            QCoreApplication::processEvents();
-            return !dialog->wasCanceled();
-        };
-    }
-    // The file dialog has not asked about the files that a number pattern stands for.
-    std::optional<io::OutputGuard> guard;
-    if (!progress && isBuild && publish::isNumbered(path)) guard.emplace();
-    std::string advice;
-    const auto result =
-        publish::saveDocument(controller_.document(), controller_.topic(), output, &advice);
-    guard.reset();
-    if (progress && progress->wasCanceled()) return false;
+void FigureFiles::openExport(const Look& look, QWidget* parent) {
+    auto subject = std::make_unique<FigureSubject>(controller_, baseName());
+    const auto report = [this, exported = subject.get()](const QString& path,
+                                                         const QString& warning) {
+        markExported();
+        banner_.dismissIfSeen();
+        if (!exported->advice().empty()) banner_.inform(QString::fromStdString(exported->advice()));
+        if (!warning.isEmpty()) banner_.complain(tr("In this figure, %1.").arg(warning));
+        const QString name = QFileInfo(path).fileName();
+        const QString message =
+            controller_.document().isWorksheet
+                ? tr("Saved as %1 and %2.").arg(name, publish::solutionPath(name))
+                : tr("Saved as %1.").arg(name);
+        controller_.tell(message.toStdString());
+    };
+    connect(openExportDialog(std::move(subject), look, parent), &ExportDialog::saved, this, report);
+}
+
+bool FigureFiles::saveAs(const QString& path) {
+    const auto result = publish::saveDocument(controller_.document(), controller_.topic(), {path});
     if (!result) {
         banner_.complain(result.error);
         return false;
     }
-    const QString name = QFileInfo(path).fileName();
-    QString message = tr("Saved as %1.").arg(name);
-    if (isFigureFile(path)) {
-        file_ = KnownFile::read(path);
-        origin_ = originOfFile(path);
-        discardAutosave();
-        controller_.markSaved();
-        settings_.addRecentFile(path);
-    } else {
-        markExported();
-        settings_.setLastPicture(path);
-        if (controller_.document().isWorksheet)
-            message = tr("Saved as %1 and %2.").arg(name, publish::solutionPath(name));
-    }
+    file_ = KnownFile::read(path);
+    origin_ = originOfFile(path);
+    discardAutosave();
+    controller_.markSaved();
+    settings_.addRecentFile(path);
     banner_.dismissIfSeen();
-    // The preview already shows the composition's own warning.
-    if (!advice.empty() && advice != builder::warningsOf(controller_.composition()))
-        banner_.inform(QString::fromStdString(advice));
-    if (!result.warning.isEmpty()) banner_.complain(tr("In this figure, %1.").arg(result.warning));
-    controller_.tell(message.toStdString());
+    controller_.tell(tr("Saved as %1.").arg(QFileInfo(path).fileName()).toStdString());
     return true;
 }
 
-void FigureFiles::chooseAndSave(const QString& formatId) {
-    const QString beside = file_.path.isEmpty() ? settings_.lastPicture() : file_.path;
-    QFileDialog dialog(banner_.window(), tr("Save figure"),
-                       beside.isEmpty() ? settings_.lastFolder() : QFileInfo(beside).path());
-    const auto filterOf = [](const FigureFormat& format) {
-        return u"%1 (*.%2)"_s.arg(format.name, format.extension);
-    };
-    QStringList filters;
-    FigureFormat chosen;
-    for (const FigureFormat& format : figureFormats()) {
-        filters << filterOf(format);
-        if (format.id() == formatId) chosen = format;
-    }
+void FigureFiles::chooseAndSave() {
+    const QString extension = QString::fromUtf8(builder::figureExtension);
+    QFileDialog dialog(banner_.window(), tr("Save for editing"),
+                       file_.path.isEmpty() ? settings_.lastFolder() : QFileInfo(file_.path).path(),
+                       tr("Editable figure (*%1)").arg(extension));
     dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setNameFilters(filters);
-    dialog.selectNameFilter(filterOf(chosen));
-    dialog.setDefaultSuffix(chosen.extension);
-    dialog.selectFile(baseName() + (chosen.isBuild ? u"-build."_s : u"."_s) + chosen.extension);
-    connect(&dialog, &QFileDialog::filterSelected, this, [&](const QString& filter) {
-        for (const FigureFormat& format : figureFormats())
-            if (filterOf(format) == filter) chosen = format;
-        dialog.setDefaultSuffix(chosen.extension);
-    });
+    dialog.setDefaultSuffix(extension);
+    dialog.selectFile(baseName() + extension);
     if (dialog.exec() != QDialog::Accepted || dialog.selectedFiles().isEmpty()) return;
     const QString path = dialog.selectedFiles().front();
-    const QFileInfo solution(publish::solutionPath(path));
-    if (controller_.document().isWorksheet && !isFigureFile(path) && solution.exists() &&
-        !confirmLoss(
-            banner_.window(),
-            tr("%1 already exists. Replace it with the solution?").arg(solution.fileName()),
-            QMessageBox::Yes))
-        return;
-    saveAs(path, chosen.isBuild);
+    if (publish::isDocumentPath(path))
+        saveAs(path);
+    else
+        banner_.complain(tr("An editable figure's name must end in %1. For an image or slides, "
+                            "choose Export.")
+                             .arg(extension));
 }
 
 void FigureFiles::saveEditable() {
@@ -277,7 +228,7 @@ void FigureFiles::saveEditable() {
                           "name.")
                            .arg(QFileInfo(file_.path).fileName()));
     }
-    chooseAndSave(figureFormats().back().extension);
+    chooseAndSave();
 }
 
 }  // namespace lockstep::window

@@ -15,17 +15,8 @@
 namespace lockstep::window {
 
 class Banner;
+class Look;
 class Settings;
-
-struct FigureFormat {
-    QString name;
-    QString extension;  // without its dot
-    bool isBuild = false;
-
-    QString id() const { return isBuild ? QLatin1String("build.") + extension : extension; }
-};
-// The last one is the editable figure.
-std::vector<FigureFormat> figureFormats();
 
 // "Your figures" in the gallery.
 session::DraftFolder figureDrafts(io::SavedFiles& files);
@@ -58,8 +49,10 @@ public:
 
     // For a file, without an extension.
     QString baseName() const;
-    bool saveAs(const QString& path, bool isBuild = false);
-    void chooseAndSave(const QString& formatId);
+    void openExport(const Look& look, QWidget* parent);
+    // These save the editable figure.
+    bool saveAs(const QString& path);
+    void chooseAndSave();
     // Asks for a name unless the figure's file can be replaced without losing anything.
     void saveEditable();
 

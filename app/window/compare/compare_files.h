@@ -25,6 +25,7 @@ public:
     void save();
     void saveAs(const QString& path);
     void chooseAndSave();
+    void copyLink();
     void chooseLaneFile(std::size_t lane);
     Picture chartPicture() const;
     // The link, the lesson block and the CSV file.
@@ -35,7 +36,6 @@ private:
     QString baseName() const;
     QString askWhereToSave(const QString& filter, const QString& extension) const;
     bool write(const QString& path, const std::string& bytes);
-    void copyLink();
 
     session::CompareController& controller_;
     Settings& settings_;

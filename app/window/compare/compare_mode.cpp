@@ -8,6 +8,7 @@
 #include "session/compare/comparison_drafts.h"
 #include "window/call_later.h"
 #include "window/commands.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/clicker_keys.h"
 #include "window/widgets/roles.h"
@@ -131,13 +132,13 @@ void CompareMode::buildPage() {
 
 void CompareMode::addExports(QMenu& menu) {
     addPictureActions(
-        menu, tr("the chart"), [this] { return files_.chartPicture(); }, page_);
+        menu, tr("the chart"), [this] { return files_.chartPicture(); }, parts_.look, page_);
     addPictureActions(
         menu, tr("the diagrams"),
         [this] {
             return Picture{page_->lanes().picture(), theme::Kind::projector};
         },
-        page_);
+        parts_.look, page_);
     connect(menu.addAction(tr("Make a figure")), &QAction::triggered, this, onMakeFigure);
     menu.addSeparator();
     connect(menu.addAction(tr("Save the comparison…")), &QAction::triggered, &files_,
@@ -163,7 +164,12 @@ void CompareMode::addCommands() {
     take({u"fit"_s}, [this] { controller_.resetZoom(); });
     take({u"save"_s}, [this] { files_.save(); });
     take({u"saveAs"_s}, [this] { files_.chooseAndSave(); });
-    take({u"export"_s}, [this] { savePicture(files_.chartPicture(), page_); });
+    auto* share = new QAction(page_);
+    connect(share, &QAction::triggered, &files_, &CompareFiles::copyLink);
+    take({u"export"_s}, [this, share] {
+        openExportDialog(pictureSubject(files_.chartPicture()), parts_.look, page_)
+            ->offer(tr("Share as a link…"), share);
+    });
     take({u"makeFigure"_s}, [this] { onMakeFigure(); });
     take({u"copyImage"_s}, [this] {
         copyPicture(files_.chartPicture());

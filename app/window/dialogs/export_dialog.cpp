@@ -19,7 +19,6 @@
 
 namespace lockstep::window {
 
-using exporting::Format;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -29,12 +28,11 @@ constexpr qint64 patienceMilliseconds = 500;
 
 }  // namespace
 
-ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figures,
-                           ExportSource source, const QString& path, const QStringList& choices,
-                           QWidget* parent)
+ExportDialog::ExportDialog(const Look& look, std::unique_ptr<ExportSubject> subject,
+                           const QString& folder, std::vector<std::string> choices, QWidget* parent)
     : QDialog(parent),
-      figures_(figures),
-      source_(std::move(source)),
+      subject_(std::move(subject)),
+      earlierChoices_(std::move(choices)),
       fields_(new FormFields(
           look, this,
           [this](std::size_t index, const std::string& value, bool) { setField(index, value); })),
@@ -53,10 +51,7 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
     slides_->setAccessibleName(tr("Slides to export"));
     slides_->setWordWrap(true);
     slides_->setFixedWidth(preview_->width());
-    std::vector<std::string> stored;
-    for (const QString& choice : choices)
-        stored.push_back(choice.toStdString());
-    chosen_ = restoredChoices(source_, stored);
+    chosen_ = subject_->initialChoices(earlierChoices_);
     setUpDelay(previewTimer_, 0, this, &ExportDialog::showPreview);
     showChoices();
     build();
@@ -70,7 +65,8 @@ ExportDialog::ExportDialog(const Look& look, const figures::FigureCatalog& figur
         if (row >= 0) chosen_.previewedStop = static_cast<std::size_t>(row);
         previewTimer_.start();
     });
-    path_->setText(path);
+    path_->setText(
+        QDir(folder).filePath(subject_->fileName() + u'.' + exporting::endingOf(chosen_.format)));
     updateFileName();
 }
 
@@ -102,58 +98,55 @@ void ExportDialog::build() {
     auto* top = rowIn(nullptr, {}, 24);
     addToBox(top, {{form, 1}, picture});
     auto* buttons = new QHBoxLayout;
-    builder_ = makeButton(tr("Make a figure with several frames, or a worksheet…"), "link", this);
-    builder_->setAutoDefault(false);
-    builder_->hide();
-    addToBox(buttons, {builder_, {progress_, 1}, flexibleSpace, cancel, save_});
+    links_ = new QHBoxLayout;
+    addToBox(buttons, {links_, {progress_, 1}, flexibleSpace, cancel, save_});
     addToBox(columnIn(this, {24, 20, 24, 20}, 14), {top, fault_, buttons});
 }
 
-void ExportDialog::offerBuilder(QAction* command) {
+void ExportDialog::offer(const QString& text, QAction* command) {
     if (!command) return;
-    builder_->show();
-    connect(builder_, &QPushButton::clicked, this, &ExportDialog::reject);
-    connect(builder_, &QPushButton::clicked, command, &QAction::trigger, Qt::QueuedConnection);
+    QPushButton* link = makeButton(text, "link", this);
+    link->setAutoDefault(false);
+    links_->addWidget(link);
+    connect(link, &QPushButton::clicked, this, &ExportDialog::reject);
+    connect(link, &QPushButton::clicked, command, &QAction::trigger, Qt::QueuedConnection);
 }
 
 QStringList ExportDialog::choices() const {
     QStringList all;
-    for (const std::string& choice : storedChoices(chosen_))
+    publish::ExportChoices chosen = chosen_;
+    for (const std::string& choice : storedChoices(subject_->form(chosen), chosen, earlierChoices_))
         all << QString::fromStdString(choice);
     return all;
 }
 
-publish::Order ExportDialog::order() const {
-    const publish::Plan plan = planFor(source_, chosen_);
-    publish::Order order{plan, {}};
-    order.file.format = plan.format;
-    order.file.outlines = chosen_.outlines;
-    order.file.path = path_->text().trimmed();
-    const bool isFile = !order.file.path.isEmpty() && !order.file.path.endsWith(u'/');
-    if (isFile && exporting::formatOf(order.file.path) != order.file.format)
-        order.file.path += u'.' + exporting::endingOf(order.file.format);
-    order.file.theme = plan.theme;
-    order.file.transparent = chosen_.transparent;
-    order.writesCaptions = isVideo(plan.format) && chosen_.subtitles;
-    return order;
+exporting::ExportOptions ExportDialog::file() const {
+    exporting::ExportOptions options{path_->text().trimmed(), chosen_.format, chosen_.theme};
+    const bool isFile = !options.path.isEmpty() && !options.path.endsWith(u'/');
+    if (isFile && exporting::formatOf(options.path) != options.format)
+        options.path += u'.' + exporting::endingOf(options.format);
+    options.outlines = chosen_.outlines;
+    options.transparent = chosen_.transparent;
+    return options;
 }
 
 void ExportDialog::setField(std::size_t index, const std::string& value) {
     const publish::ExportChoices before = chosen_;
-    session::setPanelField(exportForm(source_, chosen_), index, value);
-    if (chosen_.format != before.format || chosen_.extent != before.extent)
+    session::setPanelField(subject_->form(chosen_), index, value);
+    if (chosen_.format != before.format || chosen_.extent != before.extent ||
+        chosen_.isBuild != before.isBuild)
         updateFileName(before.extent == Extent::handout);
     showChoices();
 }
 
 void ExportDialog::showChoices() {
-    fields_->showForm(exportForm(source_, chosen_));
+    fields_->showForm(subject_->form(chosen_));
     listSlides();
     previewTimer_.start();
 }
 
 void ExportDialog::listSlides() {
-    const std::vector<publish::SlideChoice> choices = slideChoices(source_, chosen_);
+    const std::vector<publish::SlideChoice> choices = subject_->slides(chosen_);
     slides_->setVisible(!choices.empty());
     if (slides_->count() > 0) return;
     for (const publish::SlideChoice& choice : choices) {
@@ -166,8 +159,7 @@ void ExportDialog::listSlides() {
 // Sets the extension, the number pattern for a series of files, and the suffix of a handout.
 void ExportDialog::updateFileName(bool wasHandout) {
     const bool isHandout = chosen_.extent == Extent::handout;
-    const Format format = order().file.format;
-    const bool isNumbered = planFor(source_, chosen_).isNumbered;
+    const bool isNumbered = subject_->isNumbered(chosen_);
     const QFileInfo file(path_->text());
     QString name = file.completeBaseName();
     name.remove(u"-%03d"_s);
@@ -175,7 +167,7 @@ void ExportDialog::updateFileName(bool wasHandout) {
     if (isHandout != wasHandout && name.endsWith(handout)) name.chop(handout.size());
     if (isHandout && !wasHandout) name += handout;
     if (isNumbered && !publish::isNumbered(name)) name += u"-%03d"_s;
-    path_->setText(file.dir().filePath(name + u'.' + exporting::endingOf(format)));
+    path_->setText(file.dir().filePath(name + u'.' + exporting::endingOf(chosen_.format)));
 }
 
 // The ending that is typed says the format too.
@@ -184,34 +176,22 @@ void ExportDialog::pathTyped(const QString& path) {
     fault_->hide();
     save_->setText(tr("Save"));
     const auto format = exporting::formatOf(path);
-    if (!format || format == chosen_.format || format == Format::vtt) return;
-    chosen_.format = *format;
-    chosen_.outlines = false;
+    if (!format || format == chosen_.format) return;
+    publish::chooseFormat(subject_->form(chosen_), *format);
     showChoices();
 }
 
 void ExportDialog::showPreview() {
-    const publish::Order asked = order();
-    const std::vector<slides::Slide> chosen = previewedSlides(source_, chosen_);
-    const publish::Look look = publish::lookFor(asked, chosen.size());
-    save_->setEnabled(!chosen.empty());
-    if (chosen.empty()) {
-        complain(QString::fromUtf8(publish::noSlidesChosen));
-        return;
-    }
-    fault_->hide();
-    exporting::ExportOptions file = asked.file;
-    file.larger = look.larger;
-    const drawing::Figure figure =
-        chosen_.isAsOnScreen()
-            ? screenFigure(*source_.screen(), chosen_)
-            : publish::preview(asked, chosen, source_.figuresFor(extent(), figures_));
-    preview_->show(figure, file);
-    size_->setText(QString::fromStdString(describeSize(figure, asked.file.format, look)));
+    const auto preview = subject_->preview(chosen_, file());
+    save_->setEnabled(preview.has_value());
+    if (!preview) return complain(QString::fromUtf8(publish::noSlidesChosen));
+    if (replaces_.isEmpty()) fault_->hide();
+    preview_->show(preview->figure, preview->file);
+    size_->setText(QString::fromStdString(preview->caption));
 }
 
 void ExportDialog::browse() {
-    const QString pattern = u"*."_s + exporting::endingOf(order().file.format);
+    const QString pattern = u"*."_s + exporting::endingOf(chosen_.format);
     const QString chosen =
         QFileDialog::getSaveFileName(this, tr("Save as"), path_->text(), pattern);
     if (chosen.isEmpty()) return;
@@ -236,12 +216,14 @@ bool ExportDialog::noteProgress(double done) {
 
 // A file that is there already is replaced only by a second press.
 void ExportDialog::save() {
-    const QString path = order().file.path;
-    const QFileInfo file(path);
-    QStringList existing{path};
-    if (order().writesCaptions) existing << publish::captionsPath(path);
-    for (std::size_t number = 1; publish::isNumbered(path) && number <= slides::maxSlides; ++number)
-        existing << file.dir().filePath(publish::numberedName(file.fileName(), number));
+    const QString path = file().path;
+    QStringList existing = QStringList{path} + subject_->extraFiles(chosen_, path);
+    for (const QString& pattern : QStringList(existing)) {
+        if (!publish::isNumbered(pattern)) continue;
+        const QFileInfo numbered(pattern);
+        for (std::size_t number = 1; number <= slides::maxSlides; ++number)
+            existing << numbered.dir().filePath(publish::numberedName(numbered.fileName(), number));
+    }
     existing.removeIf(
         [this](const QString& one) { return !QFileInfo(one).isFile() || replaces_.contains(one); });
     if (!existing.isEmpty()) {
@@ -258,23 +240,19 @@ void ExportDialog::save() {
 }
 
 void ExportDialog::writeFiles() {
-    const publish::Order asked = order();
+    const exporting::ExportOptions asked = file();
     fault_->hide();
     save_->setEnabled(false);
     isCancelled_ = false;
     saving_.start();
-    const exporting::Result result =
-        chosen_.isAsOnScreen()
-            ? publish::saveFigure(asked, screenFigure(*source_.screen(), chosen_))
-            : publish::save(asked, chosenSlides(source_, chosen_),
-                            source_.figuresFor(extent(), figures_),
-                            [this](double done) { return noteProgress(done); });
+    const exporting::Result result = subject_->write(
+        publish::ExportChoices(chosen_), asked, [this](double done) { return noteProgress(done); });
     saving_.invalidate();
     progress_->hide();
     save_->setEnabled(true);
     if (isCancelled_) return;
     if (!result) return complain(result.error);
-    Q_EMIT saved(asked.file.path, result.warning);
+    Q_EMIT saved(asked.path, result.warning);
     accept();
 }
 
@@ -285,24 +263,27 @@ void ExportDialog::reject() {
         QDialog::reject();
 }
 
-ExportDialog* openExportDialog(ExportSource source, const figures::FigureCatalog& figures,
-                               const Look& look, Settings& settings, QWidget* parent) {
-    const QString saved = settings.lastPicture();
-    const QFileInfo last(saved);
-    const bool isKnown = !saved.isEmpty() && last.dir().exists();
-    const QDir folder = isKnown ? last.dir() : QDir(settings.lastFolder());
-    // A whole lecture starts as slides, whatever the last picture was.
-    const QString extension = !source.hasRun() ? u"pptx"_s : isKnown ? last.suffix() : u"svg"_s;
-    const QStringList choices = source.hasRun() ? settings.exportChoices() : QStringList();
-    const QString path =
-        folder.filePath(QString::fromStdString(source.fileName()) + u'.' + extension);
-    auto* dialog = new ExportDialog(look, figures, std::move(source), path, choices, parent);
+std::vector<std::string> lastExportChoices() {
+    std::vector<std::string> choices;
+    for (const QString& choice : Settings().exportChoices())
+        choices.push_back(choice.toStdString());
+    return choices;
+}
+
+ExportDialog* openExportDialog(std::unique_ptr<ExportSubject> subject, const Look& look,
+                               QWidget* parent) {
+    const Settings settings;
+    const QFileInfo last(settings.lastPicture());
+    const bool isKnown = !last.filePath().isEmpty() && last.dir().exists();
+    auto* dialog =
+        new ExportDialog(look, std::move(subject), isKnown ? last.path() : settings.lastFolder(),
+                         lastExportChoices(), parent);
     dialog->setObjectName(u"export"_s);
-    QObject::connect(dialog, &ExportDialog::saved, dialog,
-                     [&settings, dialog](const QString& file) {
-                         settings.setLastPicture(file);
-                         settings.setExportChoices(dialog->choices());
-                     });
+    QObject::connect(dialog, &ExportDialog::saved, dialog, [dialog](const QString& file) {
+        Settings changed;
+        changed.setLastPicture(file);
+        changed.setExportChoices(dialog->choices());
+    });
     dialog->open();
     return dialog;
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Saves what is open: this moment or all of them, as slides, a film, a page or a picture. It begins
-// with what was chosen last.
+// Saves anything as an image, slides, a video or a web page. It starts with the last choices.
 #pragma once
 
 #include <QComboBox>
 #include <QDialog>
 #include <QElapsedTimer>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -16,8 +16,7 @@
 #include <utility>
 
 #include "io/input_guard.h"
-#include "publish/export_choices.h"
-#include "publish/save.h"
+#include "window/dialogs/export_subject.h"
 #include "window/dialogs/picture_data.h"
 #include "window/look.h"
 #include "window/stage_view.h"
@@ -26,7 +25,6 @@ namespace lockstep::window {
 
 class Banner;
 class FormFields;
-class Settings;
 
 using ExportSource = publish::ExportSource;
 using Extent = publish::Extent;
@@ -35,9 +33,9 @@ class ExportDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    // `path` is offered; its ending says the format. `choices` are as choices() had them.
-    ExportDialog(const Look& look, const figures::FigureCatalog& figures, ExportSource source,
-                 const QString& path, const QStringList& choices, QWidget* parent);
+    // `choices` are as choices() had them.
+    ExportDialog(const Look& look, std::unique_ptr<ExportSubject> subject, const QString& folder,
+                 std::vector<std::string> choices, QWidget* parent);
 
     QStringList choices() const;
     Extent extent() const { return chosen_.extent; }
@@ -47,7 +45,7 @@ public:
     // The files that the export must not replace.
     io::InputGuard& inputs() { return inputs_; }
     // Shows a link that closes the dialog and triggers this command.
-    void offerBuilder(QAction* command);
+    void offer(const QString& text, QAction* command);
 
     QComboBox* extents() { return findChild<QComboBox*>(QStringLiteral("extent")); }
     QComboBox* formats() { return findChild<QComboBox*>(QStringLiteral("format")); }
@@ -64,7 +62,7 @@ Q_SIGNALS:
 
 private:
     void build();
-    publish::Order order() const;
+    exporting::ExportOptions file() const;
     void setField(std::size_t index, const std::string& value);
     void showChoices();
     void listSlides();
@@ -77,8 +75,8 @@ private:
     bool noteProgress(double done);
     void complain(const QString& line);
 
-    const figures::FigureCatalog& figures_;
-    ExportSource source_;
+    std::unique_ptr<ExportSubject> subject_;
+    std::vector<std::string> earlierChoices_;
     io::InputGuard inputs_;
     publish::ExportChoices chosen_;
     FormFields* fields_;
@@ -89,7 +87,7 @@ private:
     QListWidget* slides_;
     QProgressBar* progress_;
     QPushButton* save_;
-    QPushButton* builder_ = nullptr;
+    QHBoxLayout* links_ = nullptr;
     Confirmation confirm_;
     QTimer previewTimer_;
     QElapsedTimer saving_;
@@ -97,9 +95,10 @@ private:
     QStringList replaces_;  // the file that the next press may replace
 };
 
+std::vector<std::string> lastExportChoices();
 // Opens the dialog with the choices of the last export, and remembers the new ones.
-ExportDialog* openExportDialog(ExportSource source, const figures::FigureCatalog& figures,
-                               const Look& look, Settings& settings, QWidget* parent);
+ExportDialog* openExportDialog(std::unique_ptr<ExportSubject> subject, const Look& look,
+                               QWidget* parent);
 void copyPicture(const StageView& stage, Banner& banner);
 
 }  // namespace lockstep::window

@@ -8,8 +8,8 @@
 
 #include "exporting/exporting.h"
 #include "figures/kit/chart_panel.h"
+#include "window/dialogs/export_dialog.h"
 #include "window/widgets/choice_box.h"
-#include "window/widgets/picture_menu.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -29,9 +29,9 @@ ChartsPanel::ChartsPanel(Session& session, const Look& look, const figures::Figu
     chooser_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* button = new QToolButton(this);
     setRole(button, "tool");
-    button->setText(tr("Save"));
-    button->setAccessibleName(tr("Save chart"));
-    button->setToolTip(tr("Save as an image (SVG, PDF, PNG) or as data (CSV)"));
+    button->setText(tr("Export"));
+    button->setAccessibleName(tr("Export chart"));
+    button->setToolTip(tr("Save the chart as an image, or its data as CSV"));
     // A chart's size hint grows with the chart, which would push its axis out of view.
     view_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     QScrollArea* area = makeScrollArea(view_, this);
@@ -42,9 +42,16 @@ ChartsPanel::ChartsPanel(Session& session, const Look& look, const figures::Figu
     setTabOrder(area, button);
 
     setContextMenuPolicy(Qt::ActionsContextMenu);
-    connect(addAction(tr("Copy chart")), &QAction::triggered, this, &ChartsPanel::copy);
-    connect(addAction(tr("Save chart as…")), &QAction::triggered, this, &ChartsPanel::askAndSave);
-    connect(button, &QToolButton::clicked, this, &ChartsPanel::askAndSave);
+    connect(addAction(tr("Copy chart")), &QAction::triggered, this,
+            [this] { copyPicture(picture()); });
+    QAction* exportChart = addAction(tr("Export chart…"));
+    QAction* exportData = addAction(tr("Save the data as CSV…"));
+    connect(exportChart, &QAction::triggered, this, [this, exportData] {
+        openExportDialog(pictureSubject(picture()), look_, this)
+            ->offer(exportData->text(), exportData);
+    });
+    connect(exportData, &QAction::triggered, this, &ChartsPanel::askAndSaveData);
+    connect(button, &QToolButton::clicked, exportChart, &QAction::trigger);
     connect(chooser_, &QComboBox::currentIndexChanged, this, &ChartsPanel::refresh);
     connect(view_, &charts::ChartView::timeChosen, this, &ChartsPanel::goTo);
     connect(&session_, &Session::runChanged, this, &ChartsPanel::refresh);
@@ -91,33 +98,25 @@ void ChartsPanel::goTo(double milliseconds) {
     session_.run().goTo(low);
 }
 
-QString ChartsPanel::save(const QString& path) const {
-    if (path.endsWith(u".csv"_s, Qt::CaseInsensitive)) {
-        const std::string text = figures::csvOf(session_.timeline(), chosen());
-        return exporting::writeFile(path, QByteArray::fromStdString(text)).error;
-    }
-    const auto format = exporting::formatOf(path);
-    if (!format || !exporting::isPicture(*format))
-        return tr("Could not save %1. Use the file extension .svg, .pdf, .png or .csv.").arg(path);
-    constexpr drawing::Size fileSize{960, 400};
-    const auto chart =
-        figures::chartOf(session_.timeline(), chosen(), static_cast<std::size_t>(fileSize.width));
-    return exporting::exportFigure(figures::chartFigure(chart, fileSize), {path, *format}).error;
+QString ChartsPanel::saveData(const QString& path) const {
+    const std::string text = figures::csvOf(session_.timeline(), chosen());
+    return exporting::writeFile(path, QByteArray::fromStdString(text)).error;
 }
 
-void ChartsPanel::copy() const {
+Picture ChartsPanel::picture() const {
     constexpr drawing::Size size{640, 320};
     const auto chart =
         figures::chartOf(session_.timeline(), chosen(), static_cast<std::size_t>(size.width));
-    copyPicture({figures::chartFigure(chart, size)});
+    return {figures::chartFigure(chart, size), theme::Kind::print,
+            QString::fromStdString(chosen().id)};
 }
 
-void ChartsPanel::askAndSave() {
+void ChartsPanel::askAndSaveData() {
     const QString path = QFileDialog::getSaveFileName(
-        this, tr("Save chart"), QString::fromStdString(chosen().id) + u".svg"_s,
-        tr("Images and data (*.svg *.pdf *.png *.csv)"));
+        this, tr("Save the data"), QString::fromStdString(chosen().id) + u".csv"_s,
+        tr("CSV (*.csv)"));
     if (path.isEmpty()) return;
-    const QString why = save(path);
+    const QString why = saveData(path);
     session_.tell(why.isEmpty() ? tr("Saved as %1.").arg(path) : why);
 }
 

@@ -11,6 +11,7 @@
 #include "session/sandbox/chart_history.h"
 #include "window/look.h"
 #include "window/session.h"
+#include "window/widgets/picture_menu.h"
 
 namespace lockstep::window {
 
@@ -23,8 +24,8 @@ public:
 
     std::size_t count() const { return specs_.size(); }
     charts::ChartView* view() { return view_; }
-    // Writes the chart to a file by its ending: SVG, PDF, PNG or CSV. Empty, or why it cannot.
-    QString save(const QString& path) const;
+    // Returns an error message, which is empty on success.
+    QString saveData(const QString& path) const;
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -34,8 +35,8 @@ private:
     void listCharts();
     void refresh();
     const figures::ChartSpec& chosen() const { return specs_[chooser_->currentIndex()]; }
-    void copy() const;
-    void askAndSave();
+    Picture picture() const;
+    void askAndSaveData();
     void goTo(double milliseconds);
 
     Session& session_;

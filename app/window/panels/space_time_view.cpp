@@ -121,7 +121,7 @@ void SpaceTimeView::openContextMenu(const QString& markId, std::optional<drawing
     openMenu(markId);
     showStageMenu(*stage_, &forms_, at.value_or(menuPointOf(*stage_, markId)), [&](QMenu& menu) {
         addPictureActions(
-            menu, tr("space-time diagram"), [taken] { return taken; }, this);
+            menu, tr("space-time diagram"), [taken] { return taken; }, look_, this);
     });
 }
 

@@ -76,7 +76,7 @@ void Presenting::openExport(ExportSource source, const ShelfLesson* shown, bool 
     QWidget* parent = audience_ ? audience_.data() : &parts_.window;
     if (presenter_ && presenter_->isVisible()) parent = presenter_.get();
     ExportDialog* dialog =
-        openExportDialog(std::move(source), parts_.figures, parts_.look, parts_.settings, parent);
+        openExportDialog(slidesSubject(std::move(source), parts_.figures), parts_.look, parent);
     connect(dialog, &ExportDialog::saved, this,
             [this](const QString& path, const QString& warning) {
                 Banner& banner = audience_ ? audience_->banner() : parts_.banner;

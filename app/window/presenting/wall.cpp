@@ -299,14 +299,14 @@ void PresentationWindow::addSlideActions(QMenu& menu, QWidget* parent) {
             [this, kind] {
                 return Picture{words_->chart(), kind, u"chart"_s};
             },
-            parent);
+            look_, parent);
     }
     addPictureActions(
         menu, tr("slide"),
         [this, kind] {
             return Picture{slideFigure(), kind, u"slide"_s};
         },
-        parent);
+        look_, parent);
     menu.addSeparator();
     menu.addAction(commands_->find(u"whatIf"_s));
 }

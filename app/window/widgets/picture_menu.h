@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Copies or saves one picture, from a button or a context menu.
+// Copies or exports one picture, from a button or a context menu.
 #pragma once
 
 #include <QString>
@@ -14,6 +14,8 @@ class QWidget;
 
 namespace lockstep::window {
 
+class Look;
+
 struct Picture {
     drawing::Figure figure;  // at its final size
     theme::Kind theme = theme::Kind::print;
@@ -24,12 +26,10 @@ struct Picture {
 QMimeData* pictureData(const drawing::Figure& figure, const exporting::ExportOptions& options);
 
 void copyPicture(const Picture& picture);
-// Opens a file dialog for PNG, SVG, PDF and PowerPoint, and reports errors itself.
-void savePicture(const Picture& picture, QWidget* parent);
 
-// Adds "Copy NAME" and "Save NAME as…". `draw` is called when one of them is chosen.
+// Adds "Copy NAME" and "Export NAME…". `draw` is called when one of them is chosen.
 void addPictureActions(QMenu& menu, const QString& name, const std::function<Picture()>& draw,
-                       QWidget* parent);
+                       const Look& look, QWidget* parent);
 // An empty menu that deletes itself after use.
 QMenu& makeContextMenu(QWidget* parent);
 

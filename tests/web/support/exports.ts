@@ -26,9 +26,9 @@ const DIALOG_FORMATS: Record<string, string> = {
 
 /** Returns the path of the downloaded file. */
 export async function download(page: Page, format: string): Promise<string> {
-    const list = page.getByRole('combobox', { name: 'Format' });
-    const isInDialog = await list.evaluate((select) => select.closest('dialog') !== null);
-    await list.selectOption(isInDialog ? (DIALOG_FORMATS[format] ?? format) : format);
+    await page
+        .getByRole('combobox', { name: 'Format' })
+        .selectOption(DIALOG_FORMATS[format] ?? format);
     const [file] = await Promise.all([
         page.waitForEvent('download', { timeout: 120_000 }),
         button(page, 'Download').click(),
@@ -36,6 +36,12 @@ export async function download(page: Page, format: string): Promise<string> {
     const path = test.info().outputPath(file.suggestedFilename());
     await file.saveAs(path);
     return path;
+}
+
+/** The same for the figure builder. */
+export async function downloadFigure(page: Page, format: string): Promise<string> {
+    await button(page, 'Export…').click();
+    return download(page, format);
 }
 
 /** Returns the path of the file that `lockstep export` writes. */

@@ -18,7 +18,7 @@ export interface CommandHost {
     store: Store;
     view: SandboxView;
     isEmbedded: boolean;
-    diagram: RefObject<DiagramTools>;
+    diagram: RefObject<DiagramTools | null>;
     open: (dialog: string) => void;
     showTab: (tab: Tab) => void;
     toggleInspect: () => void;
@@ -150,7 +150,7 @@ function siteBindings({ store, view }: CommandHost): Bindings {
     };
 }
 
-function teachingBindings({ store, withTeaching, compare }: CommandHost): Bindings {
+function teachingBindings({ store, withTeaching, compare, open }: CommandHost): Bindings {
     const uses = (work: (teaching: Teaching) => unknown) => ({
         run: () => {
             withTeaching(work);
@@ -165,7 +165,8 @@ function teachingBindings({ store, withTeaching, compare }: CommandHost): Bindin
         }),
         copyImage: uses((teaching) => teaching.copyScreen(store)),
         export: uses((teaching) => {
-            teaching.openExport(store, { screen: true });
+            const link = { label: store.command('share').label, run: open.bind(null, 'share') };
+            teaching.openExport(store, { screen: true }, { link });
         }),
         makeFigure: uses((teaching) => packRun(store).then(() => teaching.makeFigure(store))),
         downloadLecture: uses((teaching) => {

@@ -23,7 +23,7 @@ export function MaterialActions({ id, title }: { id: string; title: string }) {
                 class="quiet"
                 aria-label={`Download ${title}`}
                 onClick={() => {
-                    openExport(store, { lesson: id }, 'pptx');
+                    openExport(store, { lesson: id }, { format: 'pptx' });
                 }}
             >
                 Download…
@@ -33,7 +33,7 @@ export function MaterialActions({ id, title }: { id: string; title: string }) {
                 class="quiet"
                 aria-label={`Print ${title}`}
                 onClick={() => {
-                    openExport(store, { lesson: id }, 'pdf');
+                    openExport(store, { lesson: id }, { format: 'pdf' });
                 }}
             >
                 Print…

@@ -55,7 +55,7 @@ export function Chart({ session, run }: SessionProps & { run: RunCommand }) {
     const { send, store, view } = session;
     const { showsSweep } = view.layout;
     const plot = useRef<HTMLDivElement>(null);
-    const timer = useRef<ReturnType<typeof setTimeout>>();
+    const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
     const pointOf = (event: MouseEvent) =>
         pointIn(plot.current?.querySelector('svg') ?? null, event);
     const keepCard = () => {

@@ -7,7 +7,8 @@ import { links } from '../../routes';
 import { commandEntries, generalBindings, leadsTo } from '../../sandbox/commands';
 import { chooseRunFile } from '../../sandbox/run_file';
 import type { Store } from '../../store';
-import { copyPicture, downloadFiles, type Exporter } from '../export/files';
+import { openPictureExport } from '../export';
+import { copyPicture, drawWith, type Exporter } from '../export/files';
 import type { CompareSession } from './session';
 
 const ZOOM_STEP = 1.5;
@@ -43,14 +44,16 @@ export function bindCompareCommands(host: CompareHost): Map<string, Entry> {
     const { store, view } = host.session;
     const sends = (command: Command) => ({ run: host.session.sends(command) });
     const exporter: Exporter = (format) => store.query('exportChart', { format });
-    const pictures = (name: string, source: Exporter) =>
-        (['png', 'svg'] as const).map((format) => ({
-            label: `Download the ${name} as ${format.toUpperCase()}`,
-            run: () => void downloadFiles(store, source, format),
-        }));
+    const link = { label: store.command('share').label, run: host.open.bind(null, 'share') };
+    const picture = (title: string, source: Exporter) => ({
+        label: `Export the ${title.toLowerCase()}…`,
+        run: () => {
+            openPictureExport(store, { title, draw: drawWith(store, source), link });
+        },
+    });
     const downloads: Entry[] = [
-        ...pictures('chart', exporter),
-        ...pictures('diagrams', (format) => store.query('exportLanes', { format })),
+        picture('Chart', exporter),
+        picture('Diagrams', (format) => store.query('exportLanes', { format })),
         {
             label: 'Download the data as CSV',
             run: () => {

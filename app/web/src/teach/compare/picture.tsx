@@ -6,7 +6,7 @@ import type { SessionProps } from './session';
 /** The chart (slot 0), or a lane's diagram. It fills its parent. */
 export function Picture({ session, slot }: SessionProps & { slot: number }) {
     const svg = useRef<SVGSVGElement>(null);
-    const player = useRef<FigurePlayer>();
+    const player = useRef<FigurePlayer>(undefined);
     const picture = session.pictures.get(slot);
     useLayoutEffect(() => {
         if (!svg.current || !picture) return;

@@ -6,9 +6,21 @@ import { useStore } from '../../store';
 import { copyFile, failureOf, saveFiles } from './files';
 import { runExport } from './job';
 import { printPages, svgElement } from './print';
-import type { ExportNames, Preview } from './protocol';
+import type { DrawPicture, ExportLink, ExportNames, Preview } from './protocol';
 
-function PreviewPicture({ svg, caption }: Preview) {
+/** The engine previews slides. A single picture is drawn by whoever opened the dialog. */
+function useDrawnSvg(draw?: DrawPicture) {
+    const [svg, setSvg] = useState<string>();
+    useLayoutEffect(() => {
+        void draw?.('svg', false)
+            .then(([file]) => file?.text())
+            // Copy and Download report the same failure.
+            .then(setSvg, () => undefined);
+    }, [draw]);
+    return svg;
+}
+
+function PreviewPicture({ svg, caption }: Record<'svg' | 'caption', string | undefined>) {
     const ref = useRef<HTMLDivElement>(null);
     useLayoutEffect(() => {
         ref.current?.replaceChildren(svg ? svgElement(svg) : '');
@@ -32,7 +44,13 @@ function SlideChoices({ slides, isDisabled, onToggle }: SlideChoicesProps) {
         <fieldset class="export-slides small" aria-label="Slides to export" disabled={isDisabled}>
             {slides.map(({ title, isChosen }, index) => (
                 <label key={index}>
-                    <input type="checkbox" checked={isChosen} onChange={() => { onToggle(index); }} />
+                    <input
+                        type="checkbox"
+                        checked={isChosen}
+                        onChange={() => {
+                            onToggle(index);
+                        }}
+                    />
                     {title}
                 </label>
             ))}
@@ -41,19 +59,22 @@ function SlideChoices({ slides, isDisabled, onToggle }: SlideChoicesProps) {
 }
 
 interface ExportDialogProps extends ExportNames {
-    onExported: () => void;
+    draw?: DrawPicture | undefined;
+    link?: ExportLink | undefined;
+    onExported: (choices: Pick<Preview, 'format' | 'isBuild'>) => void;
     onClose: () => void;
 }
 
-export function ExportDialog({ title, onExported, onClose }: ExportDialogProps) {
+export function ExportDialog({ title, draw, link, onExported, onClose }: ExportDialogProps) {
     const store = useStore();
     const [preview, setPreview] = useState(() => store.query('previewExport', {}));
     const [progress, setProgress] = useState<number | null>(null);
     const [failure, setFailure] = useState('');
-    const job = useRef<AbortController>();
+    const job = useRef<AbortController>(undefined);
     useLayoutEffect(() => () => job.current?.abort(), []);
     const isBusy = progress !== null;
-    const { prints } = preview;
+    const drawnSvg = useDrawnSvg(draw);
+    const prints = preview.format === 'pdf';
     const error = preview.error || failure;
 
     const start = (
@@ -65,14 +86,15 @@ export function ExportDialog({ title, onExported, onClose }: ExportDialogProps) 
         const { signal } = (job.current = new AbortController());
         setFailure('');
         setProgress(0);
-        const files = runExport(store, { isCopy, signal, onProgress: setProgress }).then(
-            (result) => {
-                signal.throwIfAborted();
-                // The print preview already shows the answers, so this does not wait for the delivery.
-                onExported();
-                return result;
-            },
-        );
+        const work = draw
+            ? draw(isCopy ? 'clipboard' : preview.format, preview.isBuild && !isCopy)
+            : runExport(store, { isCopy, signal, onProgress: setProgress });
+        const files = work.then((result) => {
+            signal.throwIfAborted();
+            // The print preview already shows the answers, so this does not wait for the delivery.
+            onExported(preview);
+            return result;
+        });
         void deliver(files, signal)
             .catch((reason: unknown) => {
                 if (!signal.aborted) setFailure(failureOf(reason));
@@ -107,11 +129,15 @@ export function ExportDialog({ title, onExported, onClose }: ExportDialogProps) 
                         />
                     </fieldset>
                     <div class="stack">
-                        <PreviewPicture {...preview} />
-                        <SlideChoices slides={preview.slides} isDisabled={isBusy} onToggle={(index) => {
-                            store.query('toggleExportSlide', { index });
-                            setPreview(store.query('previewExport', {}));
-                        }} />
+                        <PreviewPicture svg={drawnSvg ?? preview.svg} caption={preview.caption} />
+                        <SlideChoices
+                            slides={preview.slides}
+                            isDisabled={isBusy}
+                            onToggle={(index) => {
+                                store.query('toggleExportSlide', { index });
+                                setPreview(store.query('previewExport', {}));
+                            }}
+                        />
                     </div>
                 </div>
                 {prints && (
@@ -126,6 +152,18 @@ export function ExportDialog({ title, onExported, onClose }: ExportDialogProps) 
                     </p>
                 )}
                 <div class="row export-buttons">
+                    {link && !isBusy && (
+                        <button
+                            type="button"
+                            class="link export-link"
+                            onClick={() => {
+                                onClose();
+                                link.run();
+                            }}
+                        >
+                            {link.label}
+                        </button>
+                    )}
                     {isBusy && <progress class="grow" aria-label="Exporting" value={progress} />}
                     <button
                         type="button"

@@ -3,11 +3,10 @@
 import { saveFile } from '../../assets';
 import type { Store } from '../../store';
 import { convertImage } from './bitmaps';
-import { printPages } from './print';
-import type { Exported, Format, Raster } from './protocol';
+import type { DrawPicture, Exported, ExportFormat, Raster } from './protocol';
 
-export type { Exported, Format };
-export type Exporter = (format: Format | 'clipboard') => Exported;
+export type { Exported };
+export type Exporter = (format: ExportFormat, isBuild?: boolean) => Exported;
 
 // Safari drops a download if another one starts right after it.
 const DOWNLOAD_GAP_MS = 300;
@@ -16,7 +15,6 @@ const SVG = 'image/svg+xml';
 
 /** The drawing from which each PNG was made. */
 const originals = new WeakMap<File, { svg: File; raster: Raster }>();
-let printing: AbortController | undefined;
 
 export const failureOf = (error: unknown) =>
     error instanceof Error ? error.message : 'The export failed. Try again.';
@@ -83,43 +81,18 @@ export async function copyFile(store: Store, files: Promise<File[]>): Promise<vo
     store.tell('Picture copied to the clipboard.');
 }
 
-/** The pages stay until the user returns to this page, or leaves it. */
-async function printFiles(store: Store, files: File[]) {
-    printing?.abort();
-    const job = (printing = new AbortController());
-    const { signal } = job;
-    store.tell('For a PDF file, choose “Save as PDF” in the print dialog.');
-    await printPages(files, files[0]?.name.replace(/\.svg$/, '') ?? '', signal);
-    for (const type of ['pointerdown', 'keydown', 'hashchange'])
-        addEventListener(
-            type,
-            () => {
-                job.abort();
-            },
-            { signal, capture: true },
-        );
-}
+export const drawWith =
+    (store: Store, exporter: Exporter): DrawPicture =>
+    async (format, isBuild) =>
+        takeFiles(store, exporter(format, isBuild));
 
-const reported = (store: Store, work: Promise<void>) =>
-    work.then(
+/** Tells the user the outcome, and returns true on success. Call it from a click or a key press. */
+export function copyPicture(store: Store, exporter: Exporter): Promise<boolean> {
+    return copyFile(store, takeFiles(store, exporter('clipboard'))).then(
         () => true,
         (error: unknown) => {
             store.complain(failureOf(error));
             return false;
         },
     );
-
-/** Prints for a PDF. Tells the user the outcome, and returns true on success. */
-export function downloadFiles(store: Store, exporter: Exporter, format: Format): Promise<boolean> {
-    return reported(
-        store,
-        takeFiles(store, exporter(format)).then((files) =>
-            (format === 'pdf' ? printFiles : saveFiles)(store, files),
-        ),
-    );
-}
-
-/** The same for the clipboard. Call it directly from a click or a key press. */
-export function copyPicture(store: Store, exporter: Exporter): Promise<boolean> {
-    return reported(store, copyFile(store, takeFiles(store, exporter('clipboard'))));
 }

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The "Make a figure" page.
-import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import { useLayoutEffect, useReducer } from 'preact/hooks';
 import { FormPanel } from '../../components/form_panel';
 import { IconButton } from '../../components/icon';
 import { useWarning } from '../../components/notice';
 import { Header, Title } from '../../components/shell';
-import { readPreference, writePreference } from '../../storage';
 import { useStore } from '../../store';
-import { copyPicture, downloadFiles } from '../export/files';
+import { openPictureExport } from '../export';
+import { copyPicture, drawWith } from '../export/files';
 import { AddToLecture } from './add_to_lecture';
-import { builderFormats } from './formats';
 import { Frames } from './frames';
 import { keyOf } from './picture';
 import { Preview } from './preview';
@@ -96,22 +95,23 @@ function PreviewTools({ session }: { session: FigureSession }) {
 
 function Side({ session }: { session: FigureSession }) {
     const { store, exporter } = session;
-    const [chosen, setChosen] = useState(() => readPreference('figure-format'));
-    const choice = builderFormats.find(({ id }) => id === chosen);
-    const format = choice?.format ?? 'svgOffice';
-    const exportBuild = () =>
-        store.query('exportBuild', { name: `${session.baseName}-build`, format });
     const copy = () => {
         void copyPicture(store, exporter).then((isCopied) => {
             if (isCopied) store.tell(session.view.content.copiedMessage);
         });
         session.keep();
     };
-    const download = () => {
-        void downloadFiles(store, choice?.isBuild ? exportBuild : exporter, format);
-        session.keep();
+    const openExport = () => {
+        openPictureExport(store, {
+            title: session.view.content.title,
+            draw: drawWith(store, exporter),
+            hasBuild: true,
+            onExported: () => {
+                session.keep();
+            },
+        });
     };
-    useShortcuts({ c: copy, e: download });
+    useShortcuts({ c: copy, e: openExport });
     return (
         <section class="figure-side" aria-label="Options">
             <div class="figure-options">
@@ -127,29 +127,13 @@ function Side({ session }: { session: FigureSession }) {
             </div>
             <div class="figure-footer">
                 <div class="figure-targets">
-                    <label>
-                        <span class="caps">Format</span>
-                        <select
-                            value={choice?.id ?? format}
-                            onChange={({ currentTarget: { value } }) => {
-                                setChosen(value);
-                                writePreference('figure-format', value);
-                            }}
-                        >
-                            {builderFormats.map((one) => (
-                                <option key={one.id} value={one.id} title={one.detail}>
-                                    {one.label}
-                                </option>
-                            ))}
-                        </select>
-                    </label>
                     <AddToLecture session={session} />
                 </div>
                 <a class="button quiet" href={session.parent.link}>
                     Close
                 </a>
-                <button type="button" onClick={download}>
-                    {format === 'pdf' ? 'Print…' : 'Download'}
+                <button type="button" onClick={openExport}>
+                    Export…
                 </button>
                 <button type="button" class="primary" onClick={copy}>
                     Copy

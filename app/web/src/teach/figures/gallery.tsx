@@ -6,8 +6,8 @@ import { Header, Title } from '../../components/shell';
 import { links } from '../../routes';
 import { chooseRunFile } from '../../sandbox/run_file';
 import { useStore } from '../../store';
-import { copyPicture, downloadFiles, type Exporter } from '../export/files';
-import { formats } from './formats';
+import { openPictureExport } from '../export';
+import { copyPicture, drawWith, type Exporter } from '../export/files';
 import { Marks } from './picture';
 import type { Source, Titled } from './protocol';
 import { startNewRun } from './sandbox_link';
@@ -75,9 +75,9 @@ function Card({
     const store = useStore();
     const source = saved ? { name: saved.name, text: saved.text } : { id };
     const { ref, thumbnail } = useThumbnail(thumbnails, `${id} ${saved?.time ?? ''}`, source);
-    const [dialog, setDialog] = useState<'download' | 'delete' | null>(null);
+    const [isDeleting, setDeleting] = useState(false);
     const close = () => {
-        setDialog(null);
+        setDeleting(false);
     };
     const exporter: Exporter = (format) => store.query('exportFromGallery', { source, format });
     const picture = thumbnail && 'markup' in thumbnail ? thumbnail : null;
@@ -124,13 +124,13 @@ function Card({
                 <button
                     type="button"
                     class="quiet"
-                    aria-label={`Download: ${title}`}
+                    aria-label={`Export: ${title}`}
                     disabled={error !== ''}
                     onClick={() => {
-                        setDialog('download');
+                        openPictureExport(store, { title, draw: drawWith(store, exporter) });
                     }}
                 >
-                    Download…
+                    Export…
                 </button>
                 {saved && (
                     <button
@@ -138,29 +138,14 @@ function Card({
                         class="quiet"
                         aria-label={`Delete: ${title}`}
                         onClick={() => {
-                            setDialog('delete');
+                            setDeleting(true);
                         }}
                     >
                         Delete
                     </button>
                 )}
             </div>
-            {dialog === 'download' && (
-                <Dialog title="Download" isPopup onClose={close}>
-                    {formats.map(({ format, label, detail }) => (
-                        <MenuEntry
-                            key={format}
-                            label={label}
-                            detail={detail}
-                            onClick={() => {
-                                close();
-                                void downloadFiles(store, exporter, format);
-                            }}
-                        />
-                    ))}
-                </Dialog>
-            )}
-            {dialog === 'delete' && saved && <DeleteDialog figure={saved} onClose={close} />}
+            {isDeleting && saved && <DeleteDialog figure={saved} onClose={close} />}
         </li>
     );
 }

@@ -85,8 +85,10 @@ export class FigureSession {
         this.onChange();
     };
 
-    readonly exporter: Exporter = (format) =>
-        this.store.query('exportFromBuilder', { name: this.baseName, format });
+    readonly exporter: Exporter = (format, isBuild) =>
+        isBuild
+            ? this.store.query('exportBuild', { name: `${this.baseName}-build`, format })
+            : this.store.query('exportFromBuilder', { name: this.baseName, format });
 
     readonly flush = (): void => {
         if (this.timer !== undefined) this.autosave();

@@ -6,7 +6,7 @@ import { Dialog, MenuEntry } from '../../components/dialog';
 import type { KeyGroup } from '../../protocol';
 import { useStore } from '../../store';
 import { SlideChooser } from './controls';
-import { ExportMenu, exportSlide } from './export_menu';
+import { copySlide, ExportMenu } from './export_menu';
 import { type Run, useKeys } from './keys';
 import type { Show } from './protocol';
 
@@ -62,7 +62,7 @@ export function useCommands(show: Show, showPresenter: () => boolean): [Run, VNo
     const run: Run = (id, digit = -1) => {
         if (id === 'slides' && show.slides.length === 0) return;
         setOpened(id in dialogs ? id : id === 'notes' && !showPresenter() ? 'blocked' : '');
-        if (id === 'copySlide') exportSlide(store, show, 'clipboard');
+        if (id === 'copySlide') copySlide(store, show);
         else if (!(id in dialogs) && id !== 'notes') show.act({ kind: 'command', id, digit });
     };
     const question = (title: string, text: string, label: string, id: string) => (

@@ -1,26 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Copies or downloads the current slide, and leads to the export dialog for anything more.
+// Copies the current slide, or opens the export dialog for it or for all slides.
 import { Dialog, MenuEntry } from '../../components/dialog';
 import { type Store, useStore } from '../../store';
-import { openExport } from '../export';
-import { copyFile, failureOf, saveFiles } from '../export/files';
-import type { PictureFormat, Show } from './protocol';
-
-const pictureEntries = [
-    ['clipboard', 'Copy this slide'],
-    ['png', 'Download this slide as PNG'],
-    ['svg', 'Download this slide as SVG for the web'],
-    ['svgOffice', 'Download this slide as SVG for office apps'],
-] as const;
+import { openExport, openPictureExport } from '../export';
+import { copyFile, failureOf } from '../export/files';
+import type { Show } from './protocol';
 
 /** Call this directly from a click or a key press. */
-export function exportSlide(store: Store, show: Show, format: PictureFormat): void {
-    const picture = show.takePicture(format);
-    const work =
-        format === 'clipboard'
-            ? copyFile(store, picture)
-            : picture.then((files) => saveFiles(store, files));
-    work.catch((error: unknown) => {
+export function copySlide(store: Store, show: Show): void {
+    copyFile(store, show.takePicture('clipboard')).catch((error: unknown) => {
         store.complain(failureOf(error));
     });
 }
@@ -30,16 +18,20 @@ export function ExportMenu({ show, onClose }: { show: Show; onClose: () => void 
     const { source } = show;
     return (
         <Dialog title="Export slides" isNarrow onClose={onClose}>
-            {pictureEntries.map(([format, label]) => (
-                <MenuEntry
-                    key={format}
-                    label={label}
-                    onClick={() => {
-                        onClose();
-                        exportSlide(store, show, format);
-                    }}
-                />
-            ))}
+            <MenuEntry
+                label="Copy this slide"
+                onClick={() => {
+                    onClose();
+                    copySlide(store, show);
+                }}
+            />
+            <MenuEntry
+                label="Export this slide…"
+                onClick={() => {
+                    onClose();
+                    openPictureExport(store, { title: 'This slide', draw: show.takePicture });
+                }}
+            />
             <MenuEntry
                 label={'lesson' in source ? 'Export all slides…' : 'Export this run…'}
                 detail={

@@ -4,9 +4,9 @@ import type { DiagramUpdate } from '../../protocol';
 import type { Store } from '../../store';
 import { openExport } from '../export';
 import { takeBytes, takeFiles } from '../export/files';
+import type { ExportFormat } from '../export/protocol';
 import type {
     Action,
-    PictureFormat,
     Point,
     PresenterState,
     PresentView,
@@ -101,7 +101,7 @@ export class Host {
         this.shownTime = update.time;
     };
 
-    readonly takePicture = (format: PictureFormat): Promise<File[]> =>
+    readonly takePicture = (format: ExportFormat): Promise<File[]> =>
         takeFiles(this.store, this.store.query('exportSlide', { format }));
 
     checkPresenter(): void {

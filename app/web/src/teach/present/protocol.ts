@@ -12,14 +12,13 @@ import type {
     SlidePicture as Picture,
     Timer,
 } from '../../protocol';
-import type { Exported, FileFormat } from '../export/protocol';
+import type { Exported, ExportFormat } from '../export/protocol';
 
 export type { Area, Prediction, RevealingAction, Votes } from '../../protocol';
 export type { Picture, PresenterDetails, PresentView, SlideList, Source, Timer };
 
 /** In the slide's coordinates. */
 export type Point = [number, number];
-export type PictureFormat = FileFormat | 'clipboard';
 export type SentFile = Exported['files'][number] & { bytes: Uint8Array };
 
 export interface Tools {
@@ -61,7 +60,7 @@ export type ToAudience =
     | Action
     | { kind: 'hello'; isConnected: boolean }
     | { kind: 'frame'; seconds: number }
-    | { kind: 'picture'; id: number; format: PictureFormat };
+    | { kind: 'picture'; id: number; format: ExportFormat };
 
 export type ToPresenter =
     | { kind: 'state'; changes: Partial<PresenterState>; isComplete: boolean }
@@ -72,5 +71,5 @@ export type ToPresenter =
 export interface Show extends ShowState {
     act: (action: Action) => void;
     /** The slide as it is now. */
-    takePicture: (format: PictureFormat) => Promise<File[]>;
+    takePicture: (format: ExportFormat) => Promise<File[]>;
 }

@@ -3,7 +3,8 @@
 import type { Command, Queries } from '../../protocol';
 import { LONGEST_FRAME_SECONDS, type Store } from '../../store';
 import { takeFiles } from '../export/files';
-import type { PictureFormat, PresenterState, SentFile, ToAudience, ToPresenter } from './protocol';
+import type { ExportFormat } from '../export/protocol';
+import type { PresenterState, SentFile, ToAudience, ToPresenter } from './protocol';
 import { messageOf, post } from './windows';
 
 const HELLO_MS = 1000;
@@ -50,7 +51,7 @@ export class Remote {
         post(opener as Window | null, message);
     };
 
-    readonly takePicture = async (format: PictureFormat): Promise<File[]> => {
+    readonly takePicture = async (format: ExportFormat): Promise<File[]> => {
         const id = ++this.pictureCount;
         this.act({ kind: 'picture', id, format });
         const files = await new Promise<SentFile[]>((resolve) => this.pictures.set(id, resolve));
