@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The house: rooms under core/ (plain C++), app/ (Qt above figures) and tests/.
 # app/README.md has the map. Options and warnings live in core/cmake/.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(lockstep VERSION 0.8.0 LANGUAGES CXX
         DESCRIPTION "Learn distributed systems one step at a time")
 

@@ -4,6 +4,10 @@
 include_directories("${CMAKE_CURRENT_SOURCE_DIR}")
 lockstep_optimise(1)
 lockstep_disable_exceptions()
+# The packages also run on distributions whose C++ runtime is older than GCC's.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT LOCKSTEP_SANITIZE)
+  add_link_options(-static-libstdc++)
+endif()
 
 add_subdirectory(drawing)
 add_subdirectory(figures)

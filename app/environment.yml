@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The compiler and libraries for Linux distributions without apt. See "Other
-# Linux distributions" in resources/manual/getting-started.md.
+# The compiler and libraries for Linux distributions without apt or GCC 16.
+# See "Other Linux distributions" in resources/manual/getting-started.md.
 name: lockstep
 channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - cxx-compiler
-  - cmake
+  - gxx>=16
+  - cmake>=4.4
   - ninja
   # Core
   - cmark-gfm

@@ -91,9 +91,9 @@ check_tools() {
     for tool in cmake ninja; do
         command -v "$tool" >/dev/null || missing+=("$tool")
     done
-    command -v c++ >/dev/null || command -v g++ >/dev/null || missing+=("a C++20 compiler")
+    command -v c++ >/dev/null || command -v g++ >/dev/null || missing+=("GCC 16")
     [[ ${#missing[@]} -eq 0 ]] && return
-    fail "missing: ${missing[*]}; install them (CMake 3.25, Qt 6.4 or newer, and the libraries" \
+    fail "missing: ${missing[*]}; install them (CMake 4.4, Qt 6.4 or newer, and the libraries" \
         "in app/packages.txt) or use app/environment.yml with conda, then try again"
 }
 
@@ -125,6 +125,9 @@ configure() {
     if ! (cd "$root" && cmake --preset "$preset" "$@") >"$log" 2>&1 </dev/null; then
         local libraries
         libraries=$(missing_libraries "$log")
+        grep -qE 'needs GCC 16|CMake 4.4 or higher|cmakeMinimumRequired' "$log" &&
+            fail "Lockstep needs GCC 16 or Clang 22, and CMake 4.4; install them or use" \
+                "app/environment.yml with conda, delete build/$preset, then try again"
         [[ -n $libraries ]] && fail "missing: ${libraries% }; install what is missing, then try again (see $log)"
         tail -n 20 "$log" >&2
         fail "could not configure build/$preset"

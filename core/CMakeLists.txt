@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Plain C++20: no Qt, no clock on the wall, no threads outside the explorer.
+# Plain C++: no Qt, no clock on the wall, no threads outside the explorer.
 
 if(NOT COMMAND lockstep_folders_with)
   message(FATAL_ERROR "Use Lockstep's top-level folder instead of core/")

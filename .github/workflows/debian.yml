@@ -50,10 +50,28 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
 
-      - name: Install micromamba, which provides Emscripten
+      - name: Install the compiler, and micromamba, which also provides Emscripten
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+          micromamba-root-path: /opt/conda
+          environment-name: tools
+          create-args: -c conda-forge gxx=16 cmake=4.4 nodejs=26
+
+      # Without --sysroot, this GCC would not see Debian's libraries.
+      - name: Make those tools the defaults
+        run: |
+          tools=/opt/conda/envs/tools
+          for name in cc c++ gcc g++; do
+            printf '#!/bin/sh\nexec %s --sysroot=/ "$@"\n' "$tools/bin/$name" >"/usr/local/bin/$name"
+            chmod +x "/usr/local/bin/$name"
+          done
+          ln -s "$tools"/bin/{cmake,cpack,ctest,node,npm} /usr/local/bin
+          cp -P "$tools"/lib/libstdc++.so.6* /usr/local/lib
+          ldconfig
+          mkdir -p /usr/lib/llvm-22/bin
+          echo "--gcc-install-dir=$(dirname "$(gcc -print-libgcc-file-name)")" \
+            >/usr/lib/llvm-22/bin/x86_64-pc-linux-gnu.cfg
 
       - run: ${{ inputs.command }}
         env:

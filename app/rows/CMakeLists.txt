@@ -14,4 +14,4 @@ add_library(lockstep_rows STATIC
     table.cpp)
 target_link_libraries(lockstep_rows
     PUBLIC lockstep_kernel lockstep_table
-    PRIVATE lockstep_options lockstep_script lockstep_io lockstep_qt SQLite::SQLite3)
+    PRIVATE lockstep_options lockstep_script lockstep_io lockstep_qt SQLite3::SQLite3)

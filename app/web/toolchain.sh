@@ -107,10 +107,10 @@ build_engine() {
 
 # Uses the Node.js on the PATH if it is new enough, and otherwise installs one.
 use_node() {
-    command -v npm >/dev/null && [[ $(node -p 'parseInt(process.versions.node)') -ge 20 ]] && return
+    command -v npm >/dev/null && [[ $(node -p 'parseInt(process.versions.node)') -ge 26 ]] && return
     [[ -f $tools/nodejs/.installed ]] || command -v micromamba >/dev/null ||
-        fail "missing: Node.js 20 or newer with npm; put them on the PATH, or install micromamba and try again"
-    conda_install nodejs=22
+        fail "missing: Node.js 26 or newer with npm; put them on the PATH, or install micromamba and try again"
+    conda_install nodejs=26
     export PATH="$tools/nodejs/bin:$PATH"
 }
 

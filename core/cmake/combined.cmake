@@ -60,10 +60,6 @@ lockstep_combine(lockstep_exercises balance breaker clocks paxos raft ring)
 lockstep_combine(lockstep_figures balance breaker queue retry scale system)
 lockstep_combine(lockstep_figures cap clocks detector eventual maelstrom
   observe)
-# In this unit, GCC 12 warns about the inactive alternatives of a std::variant.
-if(TARGET lockstep_figures_cap)
-  target_compile_options(lockstep_figures_cap PRIVATE -Wno-maybe-uninitialized)
-endif()
 lockstep_combine(lockstep_figures paxos raft ring shard)
 lockstep_combine(lockstep_figures broadcast byzantine chord design snapshot)
 lockstep_combine(lockstep_figures tables cards overlays plots rings sheets)

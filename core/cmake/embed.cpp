@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A tool of the build: writes files as data into a C++ source, because C++20
+// A tool of the build: writes files as data into a C++ source, because C++23
 // has no #embed. Usage: lockstep_embed OUTPUT FUNCTION ROOT LIST
 
 #include <filesystem>

@@ -1,7 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What every target of ours is compiled with: link lockstep_options.
 
-set(CMAKE_CXX_STANDARD 20)
+# Emscripten brings its own Clang, and app/web/toolchain.sh checks its version.
+set(minCompiler_GNU 16)
+set(minCompiler_Clang 22)
+set(minCompiler "${minCompiler_${CMAKE_CXX_COMPILER_ID}}")
+if(NOT EMSCRIPTEN AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS minCompiler)
+  message(FATAL_ERROR "Lockstep needs GCC 16 or Clang 22, but ${CMAKE_CXX_COMPILER} "
+    "is version ${CMAKE_CXX_COMPILER_VERSION}; set CXX to a newer compiler")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and it prevents unity builds
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
@@ -43,9 +53,9 @@ target_compile_options(lockstep_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion
   -Wnon-virtual-dtor -Woverloaded-virtual -Wold-style-cast -Wcast-align
   -Wunused -Wextra-semi
-  # GCC 12 sees overlaps in std::string that are not there (its bug 105651), and
-  # reads past the end of Boost's small vectors that nobody does.
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict -Wno-stringop-overread>
+  # With the passes that speed.cmake leaves out, GCC believes that assigning a
+  # list of one element to a vector reads past the list.
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>
   # Of several files at once Clang says that one hides the other's names. The
   # presets dev and tidy compile one at a time, and still ask.
   $<$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${LOCKSTEP_JUMBO}>>:-Wno-shadow>)
@@ -60,15 +70,8 @@ endif()
 
 # The pinned compilers must not say a word. A newer one may know warnings that
 # we have not met, and must not keep a reader from building the program.
-set(isPinned FALSE)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
-   AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-  set(isPinned TRUE)
-elseif(CMAKE_CXX_COMPILER_ID MATCHES "Clang"
-       AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15)
-  set(isPinned TRUE)
-endif()
-if(LOCKSTEP_WERROR AND isPinned AND PROJECT_IS_TOP_LEVEL)
+if(LOCKSTEP_WERROR AND PROJECT_IS_TOP_LEVEL
+   AND CMAKE_CXX_COMPILER_VERSION MATCHES "^${minCompiler}\\.")
   target_compile_options(lockstep_options INTERFACE -Werror)
 endif()
 
@@ -82,6 +85,6 @@ if(LOCKSTEP_SANITIZE)
 endif()
 
 if(LOCKSTEP_TIDY)
-  find_program(LOCKSTEP_CLANG_TIDY clang-tidy REQUIRED)
+  find_program(LOCKSTEP_CLANG_TIDY clang-tidy-22 REQUIRED)
   set(CMAKE_CXX_CLANG_TIDY "${LOCKSTEP_CLANG_TIDY};--quiet")
 endif()

@@ -32,7 +32,7 @@ function(lockstep_use_headers target name headers libraries)
 endfunction()
 
 # Sets differ by Qt, GoogleTest, exceptions and the optimization level:
-# GCC 12 crashes on headers that were compiled at another level.
+# GCC needs headers that were compiled at the same level.
 function(lockstep_share_headers target)
   get_target_property(linked ${target} LINK_LIBRARIES)
   get_target_property(options ${target} COMPILE_OPTIONS)

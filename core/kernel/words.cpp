@@ -165,8 +165,7 @@ private:
                                    {{"character", name}}));
     }
 
-    // Inlining this makes GCC 12 report an overflow that cannot happen.
-    [[gnu::noinline]] bool wrong(int column, std::string message) {
+    bool wrong(int column, std::string message) {
         fault_ = Fault{{0, column}, std::move(message)};
         return false;
     }

@@ -100,8 +100,8 @@ TEST(Tidy, NothingTiesItToOneMachine) {
 TEST(Tidy, CodeKeepsToWhatBothCompilersAndThreePlatformsAgreeOn) {
     const Complaints wrong = find(
         {
-            banned({"include"}, R"(#\s*include\s*<(ranges|format|expected|print|source_location)>)",
-                   "GCC 12 or Clang 14 lacks it"),
+            banned({"include"}, R"(#\s*include\s*<(format|print|source_location)>)",
+                   "use {fmt}, and the places of kernel/event.h"),
             banned({"mt19937", "rand", "_engine", "_distribution"},
                    R"(std::(mt19937|minstd_rand|random_device|\w+_engine|\w+_distribution)\b)",
                    "kernel/random.h gives the same numbers everywhere"),

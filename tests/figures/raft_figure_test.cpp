@@ -17,7 +17,7 @@ using drawing::Part;
 
 constexpr drawing::Size window{626, 560};
 
-const Mark& mark(const Figure& figure, const std::string& id) {
+const Mark& mark(const Figure& figure, std::string_view id) {
     static const Mark none;
     const Mark* found = drawing::findMark(figure, id);
     EXPECT_NE(found, nullptr) << id;

@@ -384,7 +384,8 @@ TEST_F(OpenScenario, StartsAfterItsSetUpAndEndsWithTheUsersAction) {
 }
 
 TEST(Situations, HighlightTheRuleThatBeganThem) {
-    const lesson::Sandbox& content = lesson::builtInSandbox("observe");
+    const std::string topic = "observe";
+    const lesson::Sandbox& content = lesson::builtInSandbox(topic);
     const auto& scenario =
         content.scenarios[lesson::findScenario("observe", "failing-payments").index];
     const auto run = storyRun(scenario.script.text);

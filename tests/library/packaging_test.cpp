@@ -181,11 +181,11 @@ TEST_P(Consumer, BuildsEveryExampleFromAGitUrl) {
 
 // A sanitized library links only with the compiler that built it.
 #if defined(LOCKSTEP_IS_SANITIZED) && defined(__clang__)
-const std::vector<std::string> compilers{"clang++"};
+const std::vector<std::string> compilers{"clang++-22"};
 #elif defined(LOCKSTEP_IS_SANITIZED)
 const std::vector<std::string> compilers{"g++"};
 #else
-const std::vector<std::string> compilers{"g++", "clang++"};
+const std::vector<std::string> compilers{"g++", "clang++-22"};
 #endif
 
 std::set<std::string> exampleFolders() {

@@ -67,9 +67,9 @@ std::string withoutBreaks(std::string text) {
     return text;
 }
 
-const Mark& markIn(const Figure& figure, const std::string& key) {
+const Mark& markIn(const Figure& figure, std::string_view key) {
     const Mark* mark = findMark(figure, key);
-    if (!mark) throw std::out_of_range("there is no mark " + key);
+    if (!mark) throw std::out_of_range("there is no mark " + std::string(key));
     return *mark;
 }
 

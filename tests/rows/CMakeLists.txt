@@ -8,4 +8,4 @@ lockstep_test(test_rows
   loading_test.cpp
   sqlite_test.cpp
   table_file.cpp
-  LIBS lockstep_rows lockstep_script lockstep_catalog SQLite::SQLite3)
+  LIBS lockstep_rows lockstep_script lockstep_catalog SQLite3::SQLite3)

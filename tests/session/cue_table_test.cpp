@@ -53,7 +53,8 @@ Cues cuesAbout(Cues cues, std::string_view eventId) {
 TEST(CompileCues, ChangesNothingAndIgnoresThePositionInTheRun) {
     const Lab lab(election + "run 600 ms\ncrash S1\nrun 1 s");
     Timeline& run = lab.timeline();
-    const lesson::Sandbox& content = lesson::builtInSandbox("raft");
+    const std::string topic = "raft";
+    const lesson::Sandbox& content = lesson::builtInSandbox(topic);
     const Step recorded = run.stepCount();
     const std::string table = cueTableText(cuesOf(run, content));
     EXPECT_THAT(table, HasSubstr("S1 crashes"));

@@ -48,7 +48,8 @@ protected:
         // The sandbox file may give the cue a reason of its own.
         EXPECT_THAT(cue.reason, Not(IsEmpty()));
         EXPECT_THAT(told(*cue.event, run.setup(), Citations::omit).why, HasSubstr("would"));
-        const lesson::Sandbox& content = lesson::builtInSandbox(one.topic);
+        const std::string topic = one.topic;
+        const lesson::Sandbox& content = lesson::builtInSandbox(topic);
         const auto lines = session::activeLines(content, run);
         ASSERT_THAT(lines, Not(IsEmpty()));
         EXPECT_TRUE(lines[0].isBroken);

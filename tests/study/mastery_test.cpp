@@ -75,9 +75,9 @@ TEST_F(MasteryModel, ABlindGuesserMastersInUnderOnePercentOfTrials) {
             for (history.clear(); history.size() < 50;) {
                 const bool isLucky = random.below(100) < percent;
                 answer(isLucky ? "A" : "a", static_cast<int>(percent));
-                if (!isLucky ||
-                    estimateMastery(history, {{"a"}}, today).state != SkillState::mastered)
-                    continue;
+                if (!isLucky) continue;
+                const auto mastery = estimateMastery(history, {{"a"}}, today);
+                if (mastery.state != SkillState::mastered) continue;
                 ++mastered;
                 break;
             }

@@ -257,7 +257,11 @@ export function Diagram({
             </div>
             {hint && (
                 <div class="pointer-hint">
-                    <p style={hint.above && { left: hint.above.x, top: hint.above.y }}>
+                    <p
+                        style={
+                            hint.above && { left: `${hint.above.x}px`, top: `${hint.above.y}px` }
+                        }
+                    >
                         {hint.text}
                     </p>
                 </div>

@@ -129,7 +129,7 @@ function SummaryDiagram({ topic, isPrinted }: { topic: string; isPrinted: boolea
                 role="img"
                 aria-label={diagram.description || diagram.caption}
                 viewBox={[0, 0, diagram.width, diagram.height].join(' ')}
-                style={{ maxHeight: diagram.height * DIAGRAM_SCALE }}
+                style={{ maxHeight: `${diagram.height * DIAGRAM_SCALE}px` }}
             />
             <figcaption class="muted">{diagram.caption}</figcaption>
         </figure>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "Break a rule" and "Search for a violation".
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Dialog } from '../components/dialog';
 import type { SandboxView, SearchOptions, ViolationResult } from '../protocol';
 import { navigate, runLink } from '../routes';
@@ -19,7 +19,7 @@ export function FailureSearch({ defaults, invariant }: FailureSearchProps) {
     const [progress, setProgress] = useState<string | null>(null);
     const [message, setMessage] = useState('');
     const cancel = useRef<(() => void) | null>(null);
-    useEffect(() => () => cancel.current?.(), []);
+    useLayoutEffect(() => () => cancel.current?.(), []);
 
     const finish = async ({ message, script }: ViolationResult) => {
         cancel.current?.();
