@@ -8,7 +8,7 @@
 
 #include "figures/picture.h"
 #include "session/playback/cue.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/stage_view.h"
 #include "window/widgets/announce.h"
 #include "window/widgets/icons.h"

@@ -9,6 +9,7 @@
 #include "figures/picture.h"
 #include "figures/view.h"
 #include "session/lesson/hidden_flaws.h"
+#include "window/export/export_dialog.h"
 #include "window/forms/form_view.h"
 #include "window/stage_menu.h"
 #include "window/widgets/announce.h"

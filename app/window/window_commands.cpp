@@ -3,13 +3,14 @@
 
 #include <algorithm>
 
+#include "figures/picture.h"
 #include "script/recording.h"
 #include "session/presentation/presentation_keys.h"
 #include "window/author/author.h"
 #include "window/builder/figure_screens.h"
 #include "window/course_actions.h"
-#include "window/dialogs/export_dialog.h"
 #include "window/dialogs/help_pages.h"
+#include "window/export/export_dialog.h"
 #include "window/lesson/page.h"
 #include "window/lesson/panel.h"
 #include "window/manual/manual_window.h"
@@ -339,7 +340,11 @@ void WindowCommands::bindFileCommands() {
             dialog->offer(ExportDialog::tr("Make a figure with several frames, or a worksheet…"),
                           find(u"makeFigure"_s));
     });
-    bind("copyImage", [this] { copyPicture(workspace_.stage(), parts_.banner); });
+    bind("copyImage", [this] {
+        copyPicture({figures::cropped(workspace_.stage().screenView().figure)});
+        parts_.banner.inform(
+            ExportDialog::tr("Diagram copied to the clipboard in the Print theme."));
+    });
     bind("makeFigure", [this] { parts_.figureScreens.makeFigure(); });
     bind("gallery", [this] { parts_.figureScreens.showGallery(); });
     CourseActions& courses = parts_.courses;

@@ -211,8 +211,8 @@ TEST(Walls, TheWindowsDependenciesPointDown) {
     std::istringstream names(
         "call_later commands folder_lock background_writer look panel_choice quit_on_signal "
         "reach_thread session settings widgets menus "
-        "forms diagram_input columns hand_in manual quiz grade stage_menu stage_view side_by_side "
-        "lesson "
+        "forms export diagram_input columns hand_in manual quiz grade stage_menu stage_view "
+        "side_by_side lesson "
         "tour_panel start_page learn teach "
         "next runs panels dialogs workspace workspace_columns compare presenting program study "
         "focus_keys live_lesson builder author course_actions sections "

@@ -29,7 +29,7 @@
 #include "window/author/editor.h"
 #include "window/author/files.h"
 #include "window/author/preview.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/panels/timeline_strip.h"
 #include "window/presenting/presenting.h"

@@ -8,7 +8,7 @@
 #include "support/forfeit.h"
 #include "window/author/author.h"
 #include "window/commands.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/hand_in/hand_in_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/lesson/report.h"

@@ -4,7 +4,7 @@
 #include <QFile>
 
 #include "export_steps.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/opened_window.h"
 #include "window/panels/space_time_view.h"
 

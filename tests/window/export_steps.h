@@ -5,7 +5,7 @@
 
 #include <QApplication>
 
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 
 namespace lockstep::testing {
 

@@ -11,7 +11,7 @@
 
 #include "session/library/progress_archive.h"
 #include "support/paths.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/learn/learn_page.h"
 #include "window/lesson/panel.h"
 #include "window/lesson_steps.h"

@@ -5,7 +5,7 @@
 
 #include "publish/save.h"
 #include "support/forfeit.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/opened_window.h"
 #include "window/presenting/presenting.h"

@@ -5,7 +5,7 @@
 #include <QMimeData>
 
 #include "drawing/slide_page.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/lesson/panel.h"
 #include "window/next/card.h"
 #include "window/opened_window.h"

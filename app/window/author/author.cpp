@@ -17,7 +17,7 @@
 #include "window/author/inspector.h"
 #include "window/author/preview.h"
 #include "window/author/stop_list.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/presenting/presenting.h"
 #include "window/widgets/banner.h"
 #include "window/workspace.h"

@@ -15,7 +15,7 @@
 #include "window/builder/frames_panel.h"
 #include "window/call_later.h"
 #include "window/commands.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/forms/form_fields.h"
 #include "window/settings.h"
 #include "window/widgets/announce.h"

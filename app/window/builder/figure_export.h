@@ -4,7 +4,7 @@
 
 #include "builder/controller.h"
 #include "publish/save_document.h"
-#include "window/dialogs/export_subject.h"
+#include "window/export/export_subject.h"
 
 namespace lockstep::window {
 

@@ -12,7 +12,7 @@
 #include "session/run/autosave.h"
 #include "window/builder/figure_export.h"
 #include "window/call_later.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/banner.h"
 

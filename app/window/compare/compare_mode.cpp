@@ -8,7 +8,7 @@
 #include "session/compare/comparison_drafts.h"
 #include "window/call_later.h"
 #include "window/commands.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/clicker_keys.h"
 #include "window/widgets/roles.h"

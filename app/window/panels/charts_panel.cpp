@@ -8,7 +8,7 @@
 
 #include "exporting/exporting.h"
 #include "figures/kit/chart_panel.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/widgets/choice_box.h"
 #include "window/widgets/roles.h"
 

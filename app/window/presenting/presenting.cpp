@@ -13,7 +13,7 @@
 #include "platform/desktop.h"
 #include "session/lesson/lesson_status.h"
 #include "session/playback/playback.h"
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/forms/form_view.h"
 #include "window/hand_in/confirm_forfeit.h"
 #include "window/lesson/panel.h"

@@ -8,7 +8,7 @@
 #include <memory>
 #include <optional>
 
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 #include "window/lesson/shelf.h"
 #include "window/presenting/presenter_window.h"
 #include "window/presenting/wall.h"

@@ -15,6 +15,7 @@
 #include "drawing/slide_page.h"
 #include "session/playback/playback.h"
 #include "theme/style_sheet.h"
+#include "window/export/export_dialog.h"
 #include "window/forms/form_view.h"
 #include "window/next/asker.h"
 #include "window/next/card.h"

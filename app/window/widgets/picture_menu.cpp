@@ -7,7 +7,6 @@
 #include <QMimeData>
 
 #include "publish/pictures.h"
-#include "window/dialogs/export_dialog.h"
 
 namespace lockstep::window {
 
@@ -31,15 +30,6 @@ void copyPicture(const Picture& picture) {
     exporting::ExportOptions options;
     options.theme = picture.theme;
     QApplication::clipboard()->setMimeData(pictureData(picture.figure, options));
-}
-
-void addPictureActions(QMenu& menu, const QString& name, const std::function<Picture()>& draw,
-                       const Look& look, QWidget* parent) {
-    QObject::connect(menu.addAction(QMenu::tr("Copy %1").arg(name)), &QAction::triggered, parent,
-                     [draw] { copyPicture(draw()); });
-    QObject::connect(
-        menu.addAction(QMenu::tr("Export %1…").arg(name)), &QAction::triggered, parent,
-        [draw, &look, parent] { openExportDialog(pictureSubject(draw()), look, parent); });
 }
 
 QMenu& makeContextMenu(QWidget* parent) {

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Copies or exports one picture, from a button or a context menu.
+// Copies one picture, from a button or a context menu.
 #pragma once
 
 #include <QString>
-#include <functional>
 
 #include "drawing/figure.h"
 #include "exporting/exporting.h"
@@ -13,8 +12,6 @@ class QMimeData;
 class QWidget;
 
 namespace lockstep::window {
-
-class Look;
 
 struct Picture {
     drawing::Figure figure;  // at its final size
@@ -27,9 +24,6 @@ QMimeData* pictureData(const drawing::Figure& figure, const exporting::ExportOpt
 
 void copyPicture(const Picture& picture);
 
-// Adds "Copy NAME" and "Export NAME…". `draw` is called when one of them is chosen.
-void addPictureActions(QMenu& menu, const QString& name, const std::function<Picture()>& draw,
-                       const Look& look, QWidget* parent);
 // An empty menu that deletes itself after use.
 QMenu& makeContextMenu(QWidget* parent);
 

@@ -16,14 +16,12 @@
 #include <utility>
 
 #include "io/input_guard.h"
-#include "window/dialogs/export_subject.h"
-#include "window/dialogs/picture_data.h"
+#include "window/export/export_subject.h"
+#include "window/export/picture_data.h"
 #include "window/look.h"
-#include "window/stage_view.h"
 
 namespace lockstep::window {
 
-class Banner;
 class FormFields;
 
 using ExportSource = publish::ExportSource;
@@ -99,6 +97,8 @@ std::vector<std::string> lastExportChoices();
 // Opens the dialog with the choices of the last export, and remembers the new ones.
 ExportDialog* openExportDialog(std::unique_ptr<ExportSubject> subject, const Look& look,
                                QWidget* parent);
-void copyPicture(const StageView& stage, Banner& banner);
+// Adds "Copy NAME" and "Export NAME…". `draw` is called when one of them is chosen.
+void addPictureActions(QMenu& menu, const QString& name, const std::function<Picture()>& draw,
+                       const Look& look, QWidget* parent);
 
 }  // namespace lockstep::window

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/dialogs/export_subject.h"
+#include "window/export/export_subject.h"
 
 #include <utility>
 

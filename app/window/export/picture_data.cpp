@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/dialogs/picture_data.h"
+#include "window/export/picture_data.h"
 
 #include <QApplication>
 #include <QDrag>

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "window/dialogs/export_dialog.h"
+#include "window/export/export_dialog.h"
 
 #include <QAction>
 #include <QApplication>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QMenu>
 
-#include "figures/picture.h"
 #include "session/diagram/form_input.h"
 #include "window/call_later.h"
 #include "window/forms/form_fields.h"
 #include "window/settings.h"
-#include "window/stage_view.h"
-#include "window/widgets/banner.h"
 #include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
 
@@ -288,9 +286,13 @@ ExportDialog* openExportDialog(std::unique_ptr<ExportSubject> subject, const Loo
     return dialog;
 }
 
-void copyPicture(const StageView& stage, Banner& banner) {
-    copyPicture({figures::cropped(stage.screenView().figure)});
-    banner.inform(ExportDialog::tr("Diagram copied to the clipboard in the Print theme."));
+void addPictureActions(QMenu& menu, const QString& name, const std::function<Picture()>& draw,
+                       const Look& look, QWidget* parent) {
+    QObject::connect(menu.addAction(QMenu::tr("Copy %1").arg(name)), &QAction::triggered, parent,
+                     [draw] { copyPicture(draw()); });
+    QObject::connect(
+        menu.addAction(QMenu::tr("Export %1…").arg(name)), &QAction::triggered, parent,
+        [draw, &look, parent] { openExportDialog(pictureSubject(draw()), look, parent); });
 }
 
 }  // namespace lockstep::window
