@@ -136,7 +136,8 @@ Slide slideOf(const Stop& stop) {
 }
 
 figures::Instant instantOf(const session::Cue& cue) {
-    return {cue.isBeforeSending, true, cue.time, cue.isFirstOfTwo ? cue.event->kind : nullptr};
+    return {cue.isBeforeSending, cue.sentence.empty() || session::isAboutStep(cue, cue.step),
+            cue.time, cue.isFirstOfTwo ? cue.event->kind : nullptr};
 }
 
 Slide slideOf(const std::shared_ptr<Timeline>& run, const lesson::View& view,

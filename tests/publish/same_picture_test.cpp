@@ -2,11 +2,12 @@
 // Every export has the items of the projector's picture, in the same places.
 #include <gmock/gmock.h>
 
-#include <random>
 #include <regex>
 
 #include "drawing/legibility.h"
+#include "drawing/motion.h"
 #include "drawing/slide_page.h"
+#include "kernel/random.h"
 #include "publish/export_choices.h"
 #include "session/every_scenario.h"
 #include "session/presentation/presentation_actions.h"
@@ -22,7 +23,8 @@ constexpr std::array mainTopics{"raft", "paxos", "balance", "breaker", "ring"};
 // Each item with its place, to the nearest pixel.
 std::set<std::string> arrangementOf(const drawing::Figure& page) {
     std::set<std::string> items;
-    for (const drawing::Mark& mark : page.marks) {
+    const drawing::Figure resting = drawing::at(page, page.time);
+    for (const drawing::Mark& mark : resting.marks) {
         if (mark.id.kind() == "slide-footer" || mark.id.kind() == "slide-number") continue;
         items.insert(mark.id.key() + " at " + std::to_string(std::lround(mark.place.x)) + ',' +
                      std::to_string(std::lround(mark.place.y)));
@@ -65,6 +67,7 @@ protected:
             slides::addDiagram(pages.emplace_back(deck.page()),
                                simulation.presenter.passiveFrame(viewport),
                                deck.placement().diagram);
+            pages.back().time = simulation.run.shownTime().count();
         }
         return pages;
     }
@@ -80,18 +83,19 @@ protected:
                 std::ranges::set_symmetric_difference(arrangementOf(pages[i]),
                                                       arrangementOf(shown[i]),
                                                       std::back_inserter(differences));
-                ASSERT_THAT(differences, ::testing::IsEmpty()) << slides[i].title;
+                ASSERT_THAT(differences, ::testing::IsEmpty())
+                    << slides[i].title << " at " << pages[i].time << " and " << shown[i].time;
             }
         }
     }
 
-    void actAtRandom(std::mt19937& random) {
+    void actAtRandom(Random& random) {
         const auto actions = session::presentationActions(simulation);
         if (!actions.empty())
-            runPresentationAction(simulation, actions[random() % actions.size()].command);
+            runPresentationAction(simulation, actions[random.below(actions.size())].command);
         if (const session::OpenForm* open = simulation.diagram.form()) {
             const std::size_t buttons = open->form.buttons.size();
-            buttons > 0 ? simulation.diagram.pressButton(random() % buttons)
+            buttons > 0 ? simulation.diagram.pressButton(random.below(buttons))
                         : simulation.diagram.submitForm();
         }
         simulation.diagram.closeForm();
@@ -117,7 +121,7 @@ TEST_F(SamePicture, ForRandomRunsOfEveryTopic) {
             scenario.topic = topic->info().id;
             scenario.seed = seed;
             ASSERT_EQ(run.start(scenario), "");
-            std::mt19937 random(seed);
+            Random random(seed);
             for (int i = 0; i < 4; ++i)
                 actAtRandom(random);
             expectSamePictures({Format::pptx, Format::html});

@@ -60,7 +60,8 @@ ScenePointer SceneBuilder::build(const EditPreview* preview) {
     if (preview) view_.state.animation = {};
     scene->figure = figures::buildFigure(*topic_, moment, view_);
     // The audience sees no button. The presenter adds servers from the cluster's menu.
-    if (scene->controls.canChangeHeader && !view_.isSlide && !view_.work && !view_.findings)
+    if (scene->controls.canChangeHeader && !flow.isPresenting() && !view_.isSlide && !view_.work &&
+        !view_.findings)
         addButton(*scene, !preview && (button_.isEmpty() || view_.state.animation.steps.empty()));
     if (flow.isPresenting()) drawing::strengthenForProjector(scene->figure);
     if (topic_->timeStep) {

@@ -27,6 +27,11 @@ NoteOptions noteInForce(const PlacedNotes& notes, const Timeline& timeline, Time
     return isOnLast ? cueOfNote(notes, *latest).options : NoteOptions();
 }
 
+bool isAboutStep(const Cue& cue, Step step) {
+    return cue.source != Cue::Source::note && cue.source != Cue::Source::answer &&
+           cue.eventStep == step;
+}
+
 void prepareForProjector(figures::View& view) {
     view.state.needs = figures::needsOf(figures::ShownIn::projector);
     view.minScale = 1;
@@ -72,7 +77,11 @@ drawing::Figure frameOfCue(const figures::TopicFigures& topic, const Timeline& t
     const Time time = std::max(timeline.time(), view.state.instant.time.value_or(Time()));
     view.caption = false;
     fitDiagram(view, topic, timeline, cue.options, hasCallout);
-    drawing::Figure figure = buildFigure(topic, timeline.moment(), view);
+    // Like the stage, it lays out the messages when the step begins, and then lets them fly.
+    Moment moment = timeline.moment();
+    moment.time = timeline.timeAt(timeline.step());
+    view.state.instant.time = time;
+    drawing::Figure figure = buildFigure(topic, moment, view);
     lane.addTo(figure, topic, timeline, cue.options, view);
     figure.size = size;
     figure.time = time.count();

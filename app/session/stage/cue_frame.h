@@ -45,4 +45,7 @@ drawing::Figure frameOfCue(const figures::TopicFigures& topic, const Timeline& t
                            figures::View view, const Cue& cue, SecondLane& lane,
                            bool hasCallout = true);
 
+// What a step has changed glows only if the sentence is about that step.
+bool isAboutStep(const Cue& cue, Step step);
+
 }  // namespace lockstep::session

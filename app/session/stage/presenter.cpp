@@ -176,13 +176,7 @@ figures::View Presenter::automaticView(const Viewport& viewport) const {
             viewport.isSlide && simulation_.run.shownTime() == timeline.time() &&
             restingInstant(timeline.moment(), page).isBeforeSending;
     }
-    // What the last step has changed glows only if the sentence is about that step.
-    if (const Cue* shown = cue()) {
-        const bool isAboutStep = shown->source != Cue::Source::note &&
-                                 shown->source != Cue::Source::answer &&
-                                 shown->eventStep == timeline.step();
-        if (!isAboutStep) view.state.instant.isNarrated = false;
-    }
+    if (cue() && !isAboutStep(*cue(), timeline.step())) view.state.instant.isNarrated = false;
     if (const auto& causes = playback.explanation(); causes && speaks())
         view.state.spotlight = {causes->servers, causes->messages};
     if (!speaks() || keepsLayout) return view;
