@@ -30,13 +30,16 @@ BoardLayout::BoardLayout(const protocol::World& world, std::size_t columnCount, 
     : columns(columnCount), proposers(world.proposers.size()), learners(world.learners.size()) {
     const auto rows = static_cast<double>(world.acceptors.size());
     const auto across = static_cast<double>(proposers);
-    const double footer = world.dials.multi ? 66 : 44;
+    // A `:tight` board has room below it only for the verdicts.
+    const double footer = world.dials.multi ? 66 : space.height < 120 + 28 * rows ? 32 : 44;
     const double fixed = wishHeight + linkBandHeight + ballotHeadingHeight + footer;
     const double flexible = std::min(space.height - fixed, 72 * (rows + 1));
     proposerRadius =
         std::clamp(std::min(flexible / (rows + 1) / 2.3, space.width / across / 3.6), 13.0, 30.0);
     rowPitch = std::min(76.0, (flexible - 2 * proposerRadius) / rows);
-    acceptorRadius = std::min({26.0, rowPitch / 2 - 1.5, space.width / 18});
+    const double radiusForName = std::min(11.6, rowPitch / 2);
+    acceptorRadius =
+        std::min({26.0, std::max(rowPitch / 2 - 1.5, radiusForName), space.width / 18});
     const double left = nameGutter(world) + 2 * acceptorRadius + 14;
     const double right = learners == 0 ? 0 : std::clamp(space.width / 4.5, 84.0, 130.0);
     const double width = std::min(space.width - left - right, 208 * std::max(across, 1.4));
