@@ -131,7 +131,7 @@ TEST_F(DirectEditing, EditedTextIsSavedAndStaysOnTheWorksheetUnlessItIsAnAnswer)
     open("space-time");
     type(placeOf("message/1/label"), "Secret label");
     type(placeOf("labels/4"), "Secret state");
-    type(placeOf("reply"), "Secret legend");
+    type(placeOf("legend/reply"), "Secret legend");
     type(placeOf("server/S2"), "Bo");
     EXPECT_TRUE(shows("Secret label") && shows("Secret state") && shows("Secret legend"));
     EXPECT_EQ(editor->document().run->setup().label("S2"), "Bo");

@@ -2,14 +2,13 @@
 // An edit stays with its item through changes to the run, worksheet mode and a new size.
 #include <gmock/gmock.h>
 
-#include <random>
-
 #include "base/text.h"
 #include "builder/document_file.h"
 #include "builder/gallery.h"
 #include "builder/preview_input.h"
 #include "builder/sources.h"
 #include "builder/text_forms.h"
+#include "kernel/random.h"
 
 namespace lockstep::builder {
 namespace {
@@ -25,12 +24,12 @@ struct Drawing {
                    {'e' + std::to_string(++count), kind});
     }
     // Sent first or received last, so that it closes no cycle.
-    void addAtRandom(std::mt19937& random) {
-        const std::size_t process = random() % 3;
-        if (random() % 2 == 0) return addEvent(process, random() % 4, "local");
+    void addAtRandom(Random& random) {
+        const std::size_t process = random.below(3);
+        if (random.below(2) == 0) return addEvent(process, random.below(4), "local");
         const std::string message = "msg" + std::to_string(count);
         addEvent(process, 0, "send:" + message);
-        addEvent((process + 1 + random() % 2) % 3, 99, "receive:" + message);
+        addEvent((process + 1 + random.below(2)) % 3, 99, "receive:" + message);
     }
 
     std::string file() const {
@@ -75,14 +74,14 @@ protected:
             if (label.offset.x != 0) moved[label.lines.front()] = label.offset.x;
         return moved;
     }
-    void moveAtRandom(std::mt19937& random) {
+    void moveAtRandom(Random& random) {
         const std::vector<PlacedLabel> all = labels();
         editor->edit([&](Document& next) {
             for (const PlacedLabel& label : all) {
                 const char initial = label.lines.front().front();
-                if (label.isMovable && (initial == 'e' || initial == 'm') && random() % 3 > 0)
+                if (label.isMovable && (initial == 'e' || initial == 'm') && random.below(3) > 0)
                     next.frames.back().offsets[label.key] = {
-                        1.0 + static_cast<double>(random() % 20), 0};
+                        1.0 + static_cast<double>(random.below(20)), 0};
             }
         });
     }
@@ -94,8 +93,8 @@ protected:
 
 TEST_F(LastingEdits, MovedLabelsFollowTheirItemsThroughRandomChanges) {
     std::size_t checked = 0;
-    for (unsigned seed = 1; seed <= 20; ++seed) {
-        std::mt19937 random(seed);
+    for (unsigned seed = 1; seed <= 30; ++seed) {
+        Random random(seed);
         Drawing drawing;
         for (int i = 0; i < 3; ++i)
             drawing.addAtRandom(random);
@@ -167,7 +166,8 @@ TEST_F(LastingEdits, AStoredLegendIsKeyedByIdOnceItIsOpened) {
 }
 
 TEST_F(LastingEdits, ARewordedLegendSurvivesAChangeOfItsGeneratedText) {
-    const std::string header = "---\npanels: [logs]\nframes: [{at: end}]\n---\ntopic raft\n";
+    const std::string header =
+        "---\nworksheet: true\npanels: [cluster]\nframes: [{at: end}]\n---\ntopic raft\n";
     open(header + "given S1 log=1 term=1\n");
     const PlacedNote before = editor->composition().notes.at(0);
     ASSERT_EQ(noteForm(*editor, before).submit({"My own words"}, 0).error, "");
@@ -194,7 +194,7 @@ TEST_F(LastingEdits, NoTwoNotesOfAStandardFigureShareAKey) {
 TEST_F(LastingEdits, AThreeFrameRingWorksheetHasABlankForEachKey) {
     open(
         "---\nworksheet: true\nframes:\n  - step: 0\n  - step: 1\n  - step: 2\n---\n"
-        "topic ring\nservers A B C\nvnodes 1\nkeys 12\njoin D\nleave B\n");
+        "topic ring\nservers A B C\nvnodes 1\nkeys 12\nadd D\nremove B\n");
     EXPECT_EQ(editor->composition().frames[1].caption, "D joins. Which server owns each key?");
     editor->showSolution(true);
     const auto namesOwner = [](const drawing::Mark& mark) { return mark.find("owner") != nullptr; };

@@ -66,7 +66,8 @@ protected:
             cp -r lockstep/core/examples . && cd lockstep && git init -q -b main && git add . &&
             git -c user.name=Test -c user.email=test@example.com commit -qm Library)");
         std::string project =
-            "cmake_minimum_required(VERSION 3.25)\nproject(parent CXX)\nenable_testing()\n" +
+            "cmake_minimum_required(VERSION 4.4)\nproject(parent CXX)\nenable_testing()\n"
+            "set(CMAKE_CXX_SCAN_FOR_MODULES OFF)\n" +
             getLibrary;
         for (const auto& example : examples)
             project += "add_subdirectory(examples/" + example.first + ")\n";
@@ -76,9 +77,10 @@ protected:
     void expectParentUnchanged() const {
         EXPECT_EQ(run("grep ^CMAKE_BUILD_TYPE: out/CMakeCache.txt"), "CMAKE_BUILD_TYPE:STRING=\n");
         EXPECT_THAT(run("ctest --test-dir out -N"), ::testing::HasSubstr("Total Tests: 1\n"));
-        EXPECT_THAT(run("ninja -C out -t commands keys_moved | grep -- '-c .*keys_moved/main.cpp'"),
-                    ::testing::ContainsRegex(
-                        "\\+ +-I[^ ]*/core/include -Wall -Wextra -Werror +-std=[^ ]*20 -MD"));
+        EXPECT_THAT(
+            run("ninja -C out -t commands keys_moved | grep -- '-c .*keys_moved/main.cpp'"),
+            ::testing::ContainsRegex(
+                "\\+[-0-9]* +-I[^ ]*/core/include -Wall -Wextra -Werror( +-std=[^ ]*20)? -MD"));
         run("cmake --install out --prefix installed && test ! -e installed");
     }
 

@@ -188,8 +188,7 @@ TEST_F(DeckImport, ColumnsKeepTheirOwnHeadings) {
     convert(
         "---\nmarp: true\nstyle: |\n  .pair { display: flex; }\n---\n# A\n"
         "<div class=\"pair\"><div>\n\nb\n\n</div><div>\n\nc\n\n</div></div>\n\nd\n");
-    EXPECT_THAT(lecture, HasSubstr("layout: columns\n```\n\nb\n\n***\n\nc\n"));
-    EXPECT_THAT(notices, Contains(HasSubstr(":17: moved the text below the columns")));
+    EXPECT_THAT(lecture, HasSubstr("layout: columns\n```\n\nb\n\n***\n\nc\n\n***\n\nd\n"));
 }
 
 TEST_F(DeckImport, AGridKeepsEachCellBelowItsHeading) {

@@ -178,7 +178,7 @@ TEST_F(SlideLayouts, ColumnsShareAPageAndAreRevealedFromLeftToRight) {
 TEST_F(SlideLayouts, TextAboveAndBelowTheColumnsSpansBoth) {
     const std::string wide = "A line of text that is much too long for one of the two columns.";
     const auto pages =
-        pagesWith("layout: columns", wide + "\n\n***\n\n- a\n\n***\n\n- b\n- c\n\n***\n\n" + wide);
+        pagesWith("layout: columns", wide + "\n\n***\n\n- a\n\n***\n\n- b\n\n***\n\n" + wide);
     ASSERT_EQ(pages.size(), 1U);
     const auto placeOf = [&](int text) {
         return boundsOf(*findMark(pages[0], "slide-text/" + std::to_string(text)));
