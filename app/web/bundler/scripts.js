@@ -53,12 +53,13 @@ export async function bundleTeaching() {
                 borrowed.push(path);
                 return { contents: `export * from "borrowed:${path}"` };
             });
+            // Without the suffix, esbuild would take a stand-in for an .mjs file to be an ES module.
             hooks.onResolve({ filter: /^borrowed:/ }, ({ path }) => ({
-                path: path.replace('borrowed:', ''),
+                path: `${path.replace('borrowed:', '')}.cjs`,
                 namespace: 'borrowed',
             }));
             hooks.onLoad({ filter: /./, namespace: 'borrowed' }, ({ path }) => ({
-                contents: `module.exports = lockstepModules["${path}"]`,
+                contents: `module.exports = lockstepModules["${path.replace(/\.cjs$/, '')}"]`,
             }));
         },
     };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The searchable gallery of standard figures, and the user's autosaved ones.
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Dialog, MenuEntry } from '../../components/dialog';
+import { Dialog } from '../../components/dialog';
 import { Header, Title } from '../../components/shell';
 import { links } from '../../routes';
 import { chooseRunFile } from '../../sandbox/run_file';

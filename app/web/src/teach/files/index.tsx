@@ -8,7 +8,15 @@ import { useStore } from '../../store';
 import { savedFigures } from '../figures/saved';
 import { MaterialActions } from '../material_actions';
 import { NewLectureDialog } from './new_lecture';
-import { lackingNotes, NOT_SAVED, problemsOf, reconvertDeck, removeFiles, unsaved, warningOf } from './open';
+import {
+    lackingNotes,
+    NOT_SAVED,
+    problemsOf,
+    reconvertDeck,
+    removeFiles,
+    unsaved,
+    warningOf,
+} from './open';
 import type { OwnFile } from './protocol';
 import './files.css';
 

@@ -48,7 +48,12 @@ async function keepCopies(store: Store, { opened }: OpenResult) {
         );
         const withoutNotes = store.query('textsWithoutNotes', { key });
         lackingNotes.delete(key);
-        if (await save({ key, contents, problems: problemsOf(key), report: warningOf(file) }, withoutNotes))
+        if (
+            await save(
+                { key, contents, problems: problemsOf(key), report: warningOf(file) },
+                withoutNotes,
+            )
+        )
             unsaved.delete(key);
         else unsaved.add(key);
     }

@@ -38,5 +38,13 @@ export function useBookmark(view: PresentView): void {
         return () => {
             clearInterval(timer);
         };
-    }, [store, link, view.slideName, view.slideVersion, view.isBlack, JSON.stringify(view.votes), pausedRun]);
+    }, [
+        store,
+        link,
+        view.slideName,
+        view.slideVersion,
+        view.isBlack,
+        JSON.stringify(view.votes),
+        pausedRun,
+    ]);
 }

@@ -89,7 +89,12 @@ export function CommonTools({ show, run }: ControlProps) {
                     {label}
                 </button>
             ))}
-            <Tool id="whatIf" label={view.mode === 'slide' ? 'What if' : 'Settings'} run={run} isOn={view.sandbox !== undefined} />
+            <Tool
+                id="whatIf"
+                label={view.mode === 'slide' ? 'What if' : 'Settings'}
+                run={run}
+                isOn={view.sandbox !== undefined}
+            />
             <Tool id="pen" icon="pen" label="Pen" run={run} isOn={tools.hasPen} />
             {tools.strokes.length > 0 && <Tool id="clearPen" label="Erase" run={run} />}
             {tools.zoom && <Tool id="fit" label="Zoom to fit" run={run} />}
