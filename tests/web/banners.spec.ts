@@ -37,13 +37,21 @@ function findProblems(row: HTMLElement): string[] {
                 if (!text.contains(document.elementFromPoint(x, y)))
                     problems.push(`hidden at ${x}, ${y}`);
     }
+    // On the projector, a banner lies over the slide's title, so that the diagram keeps its size.
+    const isContent = (element: Element) =>
+        !element.closest('.presentation') || element.closest('.slide-diagram, .present-dock');
     const box = row.getBoundingClientRect();
     for (let x = box.left + 2; x < box.right; x += 16) {
         for (const y of [box.top + 2, (box.top + box.bottom) / 2, box.bottom - 2]) {
             // An enlarged diagram replaces the page behind it.
             const layer = row.closest('.enlarged') ?? document.body;
             for (const other of document.elementsFromPoint(x, y))
-                if (layer.contains(other) && !other.contains(row) && !row.contains(other))
+                if (
+                    layer.contains(other) &&
+                    !other.contains(row) &&
+                    !row.contains(other) &&
+                    isContent(other)
+                )
                     problems.push(`covers ${other.tagName}.${other.getAttribute('class') ?? ''}`);
         }
     }
@@ -109,7 +117,7 @@ for (const [device, options] of Object.entries({ laptop: {}, phone })) {
             await expectReadableAndClose(rowWith(page, LONG_NAME));
         });
 
-        test('a presentation’s banners cover neither window’s slide', async ({ page }) => {
+        test('a presentation’s banners cover neither window’s diagram', async ({ page }) => {
             await page.goto('#/present/raft/lecture?slide=1');
             await expectReadableAndClose(rowWith(page, 'Use the arrow keys or a clicker'));
             await expect(page.locator('.slide-position')).toHaveText(/^1 of/);

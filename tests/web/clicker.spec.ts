@@ -90,7 +90,7 @@ test('the simulation gets keys only in a "what if", and nothing traps a clicker'
     const tools = [
         ...['a', 't', 'w', 'k', '?', 'q', 'j'].map(press),
         async () => {
-            await page.keyboard.press('o');
+            await page.keyboard.type('oo');
             await page.locator('.what-if-panel :is(input[type=range], select)').first().focus();
         },
         async () => {

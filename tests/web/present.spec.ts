@@ -146,6 +146,14 @@ test.describe('without animation', () => {
         await expect(page.locator('dialog, .slide-ink polyline')).toHaveCount(0);
     });
 
+    test('a reload keeps the screen black', async ({ page }) => {
+        await open(page, `${LECTURE}?slide=1`);
+        await page.keyboard.press('b');
+        await expect(page.locator('.black-screen')).toBeVisible();
+        await page.reload();
+        await expect(page.locator('.black-screen')).toBeVisible();
+    });
+
     test('a "what if" starts in either window and returns to the slide', async ({ page }) => {
         await open(page, `${LECTURE}?slide=1`);
         const written = await textOf(page);
@@ -161,7 +169,7 @@ test.describe('without animation', () => {
                 .first()
                 .click();
             await expect(slideText(page)).toContainText(/crash.* S2|S2 crash/);
-            await useTool(window, 'What if');
+            await useTool(window, 'Settings');
             await button(window, 'Break a rule').click();
             await window.getByRole('checkbox').first().click();
             await expect(button(window, '1 rule broken')).toBeVisible();
@@ -233,11 +241,19 @@ test.describe('without animation', () => {
             ]) {
                 await page.setViewportSize(size);
                 const area = page.locator('.slide-area');
-                // A live run has no footer for the toolbar to lie on.
+                if (link.startsWith(LECTURE)) {
+                    await expect(area).toHaveJSProperty('offsetWidth', size.width);
+                    await expect(area).toHaveJSProperty('offsetHeight', size.height);
+                    continue;
+                }
+                // A live run's footer is lower than the toolbar, so it may yield a few pixels.
                 const toolbar = await pointOf(page.locator('.present-tools'), 0, 0);
-                const height = link.startsWith(LECTURE) ? size.height : toolbar.y;
-                await expect(area).toHaveJSProperty('offsetWidth', size.width);
-                await expect(area).toHaveJSProperty('offsetHeight', height);
+                await expect
+                    .poll(async () => (await area.boundingBox())?.height)
+                    .toBeGreaterThan(toolbar.y);
+                await expect
+                    .poll(async () => (await area.boundingBox())?.width)
+                    .toBeGreaterThan(0.985 * size.width);
             }
         }
     });
@@ -265,6 +281,8 @@ test.describe('without animation', () => {
         await expectUncovered('a slide');
         await useTool(page, 'What if');
         await expectUncovered('a "what if"');
+        await useTool(page, 'Settings');
+        await expectUncovered('its settings');
         await useTool(page, 'Close the panel');
         await goToFirstQuestion(page);
         await useTool(page, 'Votes');
@@ -401,15 +419,18 @@ test.describe('tools', () => {
         await expect(slideText(page)).toHaveText(written);
     });
 
-    test('the key hint leaves the whole slide visible', async ({ page }) => {
-        await open(page, `${LECTURE}?slide=1`);
-        const hint = page.locator('.notice');
-        await expect(hint).toContainText('all keys');
-        const [row, slide] = await Promise.all([
-            hint.boundingBox(),
-            page.locator('.live-slide').boundingBox(),
-        ]);
-        expect(slide?.y).toBeGreaterThanOrEqual((row?.y ?? 0) + (row?.height ?? Infinity) - 1);
+    test('the key hint neither covers nor moves the diagram', async ({ page }) => {
+        for (const link of [`${LECTURE}?slide=1`, '#/present/topic/raft']) {
+            await page.goto('about:blank');
+            await open(page, link);
+            const hint = page.locator('.notice');
+            await expect(hint).toContainText('all keys');
+            const diagram = page.locator('.slide-diagram');
+            const [row, before] = await Promise.all([hint.boundingBox(), diagram.boundingBox()]);
+            expect(before?.y).toBeGreaterThanOrEqual((row?.y ?? 0) + (row?.height ?? Infinity) - 1);
+            await button(page, 'Dismiss').click();
+            expect(await diagram.boundingBox()).toEqual(before);
+        }
     });
 
     test('a clicker steps through a "what if", and back to the slide', async ({ page }) => {
@@ -519,6 +540,7 @@ test.describe('on a touch screen', () => {
         await swipe({ x: 900, y: 500 }, 200);
         await expect(position(page)).toContainText('1 of');
         await tapTool('What if');
+        await tapTool('Settings');
         await expect(page.locator('.what-if-panel')).toBeVisible();
         await swipeBelowServer();
         await expect(slideText(page)).toContainText(/partitioned|cut off from a majority/);

@@ -282,6 +282,7 @@ test('the single file warns that its links are local, and Teach lists saved figu
     await expect(page.getByRole('dialog')).toContainText('works only on this computer');
     await page.keyboard.press('Escape');
     await chooseFrom(page, 'Export', /^Make a figure/);
+    await button(page, 'Export…').click();
     await button(page, 'Download').click();
     await page.goto(`${url}#/teach`);
     await expect(page.locator('.own-files')).toContainText('Your figures (1)');

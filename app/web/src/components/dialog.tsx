@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import type { ComponentChildren } from 'preact';
-import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useOverlay } from '../history';
 import { IconButton } from './icon';
 import { caseClass } from './letter_case';
+import { useUniqueId } from './unique_id';
 
 // A popup opens where the user last clicked, or else at the focused control.
 let lastClick: { x: number; y: number } | null = null;
@@ -98,7 +99,7 @@ export function Dialog({
     children,
 }: DialogProps) {
     const ref = useRef<HTMLDialogElement>(null);
-    const titleId = useId();
+    const titleId = useUniqueId();
     useOverlay(onClose, !isWholePage);
     useLayoutEffect(() => {
         const dialog = ref.current;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One labeled control of a form.
-import { useId, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { Form, FormField } from '../protocol';
 import { IconButton } from './icon';
+import { useUniqueId } from './unique_id';
 
 // Choices are shown side by side if their labels have at most this many letters in all.
 const MAX_SEGMENT_LETTERS = 22;
@@ -219,7 +220,7 @@ function Control(props: FieldProps & { id: string }) {
 }
 
 export function Field(props: FieldProps) {
-    const id = useId();
+    const id = useUniqueId();
     const { label, unit, kind, hint, isHalfWidth } = props.field;
     const isCheckbox = kind === 'checkbox';
     return (

@@ -12,7 +12,8 @@ import type { DrawPicture, ExportLink, ExportNames, Preview } from './protocol';
 function useDrawnSvg(draw?: DrawPicture) {
     const [svg, setSvg] = useState<string>();
     useLayoutEffect(() => {
-        void draw?.('svg', false)
+        // As for printing, the SVG uses the page's own fonts.
+        void draw?.('pdf', false)
             .then(([file]) => file?.text())
             // Copy and Download report the same failure.
             .then(setSvg, () => undefined);

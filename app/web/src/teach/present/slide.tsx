@@ -8,9 +8,9 @@ import { PredictionCard } from './prediction';
 import type { Area, Picture, Point, PresentView, Show } from './protocol';
 
 const SPOTLIGHT_RADIUS = 115;
-// The strips that app/slides/placement.cpp keeps free of any diagram.
-const TITLE_HEIGHT = 58;
-const FOOTER_HEIGHT = 44;
+// The strips at the top and the bottom in which app/slides/placement.cpp draws no diagram.
+const DECK_STRIPS = { title: 68, footer: 54 };
+const RUN_STRIPS = { title: 58, footer: 44 };
 
 export const letterOf = (choice: number) => String.fromCharCode('A'.charCodeAt(0) + choice);
 
@@ -104,10 +104,11 @@ export function Slide({ show, onUpdate }: SlideProps) {
         const ratio = width / box.width;
         return [Math.round((event.x - box.x) * ratio), Math.round((event.y - box.y) * ratio)];
     };
+    const strips = view.count > 0 ? DECK_STRIPS : RUN_STRIPS;
     const shape = {
         '--slide-ratio': String(width / height),
-        '--title-share': String(TITLE_HEIGHT / height),
-        '--footer-share': String(FOOTER_HEIGHT / height),
+        '--title-share': String(strips.title / height),
+        '--footer-share': String(strips.footer / height),
     };
     return (
         <div class={`slide-frame ${tools.zoom ? 'zoomed' : ''}`} {...gestures}>
