@@ -170,9 +170,6 @@ Figure PptxWriter::placedOnSlide(const Frame& frame) const {
     for (Mark& mark : figure.marks)
         mark = moved(mark, corner);
     if (getsTitle) figure.marks.push_back(figureTitleMark(frame.title));
-    // A callout takes the title's place. The outline and screen readers find one above the slide.
-    if (!getsTitle && findMark(figure, "cue"))
-        figure.marks.push_back(moved(figureTitleMark(frame.title), {0, -figureTitleArea.bottom()}));
     return figure;
 }
 

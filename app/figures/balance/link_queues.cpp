@@ -9,6 +9,7 @@
 #include "drawing/bounds.h"
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/card.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/slider.h"
 

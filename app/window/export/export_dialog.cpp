@@ -70,6 +70,7 @@ ExportDialog::ExportDialog(const Look& look, std::unique_ptr<ExportSubject> subj
 
 void ExportDialog::build() {
     setRole(size_, "small");
+    size_->setAlignment(Qt::AlignTop);
     fault_->hide();
     setRole(save_, "primary");
     save_->setDefault(true);
@@ -288,11 +289,13 @@ ExportDialog* openExportDialog(std::unique_ptr<ExportSubject> subject, const Loo
 
 void addPictureActions(QMenu& menu, const QString& name, const std::function<Picture()>& draw,
                        const Look& look, QWidget* parent) {
+    // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): the connections own their functions
     QObject::connect(menu.addAction(QMenu::tr("Copy %1").arg(name)), &QAction::triggered, parent,
                      [draw] { copyPicture(draw()); });
     QObject::connect(
         menu.addAction(QMenu::tr("Export %1…").arg(name)), &QAction::triggered, parent,
         [draw, &look, parent] { openExportDialog(pictureSubject(draw()), look, parent); });
+    // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
 }  // namespace lockstep::window
