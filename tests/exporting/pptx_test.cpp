@@ -52,6 +52,20 @@ TEST_F(Pptx, HasASlideForEachStop) {
     EXPECT_EQ(tree(u"ppt/presentation.xml"_s).all(u"p:sldId"_s).size(), 2U);
 }
 
+TEST_F(Pptx, ACalloutDoesNotBecomeASecondTitle) {
+    drawing::Figure figure;
+    figure.size = {1280, 720};
+    figure.marks.resize(2);
+    figure.marks[0].id = {"slide-title", 1};
+    figure.marks[1].id = "cue";
+    for (drawing::Mark& mark : figure.marks)
+        mark.add("dot", drawing::Circle{{50, 50}, 9}, drawing::filled(drawing::Ink::accent));
+    exporting::PptxWriter writer({{theme::Kind::projector}, "Raft"});
+    writer.add({figure, "A long sentence", {}});
+    const auto files = unzipped(QByteArray::fromStdString(writer.finish()));
+    EXPECT_FALSE(files.value(u"ppt/slides/slide1.xml"_s).contains("<a:t>A long sentence"));
+}
+
 TEST_F(Pptx, ABuildAnimatesGroupsAndKeepsThePaintingOrder) {
     drawing::Figure figure;
     figure.size = {200, 100};
