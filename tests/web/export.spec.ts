@@ -215,7 +215,8 @@ test('a scenario exports exactly its sentences', async ({ page }) => {
     await page.getByRole('combobox', { name: 'Content' }).selectOption('All slides');
     const pptx = await download(page, 'pptx');
     expect(slideCount(pptx)).toBe(12);
-    expect(unzip(pptx).get('ppt/slides/slide2.xml')?.toString()).toContain('election timer');
+    const slide = unzip(pptx).get('ppt/slides/slide2.xml')?.toString();
+    expect(slide?.match(/(?<=<a:t>)[^<]*/g)?.join(' ')).toContain('Each ring is an election timer');
 });
 
 test('the dialog limits the steps, and remembers the other choices', async ({ page }) => {
