@@ -40,8 +40,8 @@ std::string describeSize(slides::Use use) {
 
 std::string describeWorksheet(const Document& document) {
     return document.frames.size() > 1
-               ? "Blanks the values after frame (a).\nSaving also writes the solution."
-               : "Blanks the values.\nSaving also writes the solution.";
+               ? "Blanks the values after frame (a).\nExport also writes the solution."
+               : "Blanks the values.\nExport also writes the solution.";
 }
 
 Form chartsForm(BuilderController& controller) {

@@ -75,7 +75,6 @@ std::optional<lesson::Node> takeFirstImage(std::vector<lesson::Node>& nodes) {
     return {};
 }
 
-// These marks are revealed after this many key presses for the others.
 // A title at the largest size, up to `points`, at which it fits. Its last baseline never moves.
 std::optional<drawing::Mark> fitTitle(const std::string& title, const drawing::Rect& area,
                                       double points = titlePoints) {
