@@ -285,7 +285,7 @@ private:
         };
     }
 
-    Figure drawPanels(std::size_t slot, const figures::Diagram& diagram, bool isBlank) const {
+    Figure drawPanels(std::size_t slot, const figures::Diagram& diagram) const {
         Figure figure;
         figure.size = grid_.cell;
         figure.time = document_.run->time().count();
@@ -299,9 +299,7 @@ private:
                 panel.frame.drawGutter(figure, {area.x - gutter, area.y, gutter, area.height});
             if (panel.draw) panel.draw(figure, area);
         }
-        std::vector<std::string> hidden;
-        if (isBlank && !topic_.drawsBlanks) hidden.emplace_back(drawing::everyFact);
-        hideFacts(figure, hidden);
+        hideFacts(figure, {});
         return at(figure, figure.time);
     }
 
@@ -328,8 +326,7 @@ private:
         frame.offsets = withRenamedItems(std::move(frame.offsets));
         frame.labels = withRenamedItems(std::move(frame.labels));
         if (!frame.labels.empty()) {
-            const Figure solved =
-                drawPanels(slotOf(index), panels_.unwordedSolutionOf(index), false);
+            const Figure solved = drawPanels(slotOf(index), panels_.unwordedSolutionOf(index));
             frame.labels = wordingWithoutAnswers(frame, figure, solved);
         }
         placed.labels = editLabels(figure, frame, document_.run->setup());
@@ -361,7 +358,7 @@ private:
                   PlacedFrame& placed) {
         placed.area = grid_.areaOf(slotOf(index));
         placed.calloutAreas.resize(document_.frames[index].callouts.size());
-        Figure figure = drawPanels(slotOf(index), diagram, placed.isBlank);
+        Figure figure = drawPanels(slotOf(index), diagram);
         std::set<std::string> items;
         if (placed.isBlank) {
             editBlankLabels(figure, index, placed);

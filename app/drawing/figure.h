@@ -140,6 +140,7 @@ enum class PartRole : std::uint8_t {
     timerDial,  // what a countdown is drawn on, and its reading
     cutSign,    // shows that a link is cut
     chip,       // holds a value, which must be written on it
+    emphasis,   // says something, although it may look like the glow of the last step
 };
 
 // The smallest thing drawn. Its key is unique in its mark, so that a tween finds it again.
@@ -155,6 +156,7 @@ struct Part {
     std::string_view standsInFor = {};   // the part appears only while this fact is hidden
     std::vector<Spoiler> spoilers = {};  // of a text only
     PartRole role = PartRole::none;
+    bool isAnswer = false;  // a worksheet leaves it out, although it reveals no single fact
     friend bool operator==(const Part&, const Part&) = default;
 };
 
@@ -221,6 +223,9 @@ struct Mark {
     Phrase tip;                // shown while hovering, lines separated by \n; empty: description
     std::string_view reveals;  // the mark disappears while this fact is hidden
     TextBox textBox = {};
+    bool isAnswer = false;  // as for a part
+    // What only a worksheet draws, above the parts that it keeps: boxes to write in, and prompts.
+    std::vector<Part> blanks = {};
 
     // The part with this key, or null.
     const Part* find(std::string_view key) const;

@@ -51,10 +51,12 @@ Figure scaled(Figure figure, double factor) {
             for (Waypoint& turn : mark.flight->turns)
                 turn.place = turn.place * factor;
         }
-        for (Part& part : mark.parts) {
-            std::visit(scale, part.shape);
-            part.style.width *= factor;
-            part.trail *= factor;
+        for (std::vector<Part>* parts : {&mark.parts, &mark.blanks}) {
+            for (Part& part : *parts) {
+                std::visit(scale, part.shape);
+                part.style.width *= factor;
+                part.trail *= factor;
+            }
         }
     }
     return figure;

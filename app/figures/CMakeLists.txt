@@ -15,7 +15,7 @@ target_sources(lockstep_figures_catalog PRIVATE kit/graph_arrows.cpp kit/graph_l
   kit/graph_traffic.cpp kit/node_graph.cpp kit/partition_line.cpp
   kit/step_traffic.cpp kit/sequence_answers.cpp)
 target_sources(lockstep_figures_catalog PRIVATE kit/card_graph.cpp kit/card_layout.cpp
-  kit/channel_traffic.cpp kit/frozen_panel.cpp kit/node_card.cpp kit/state_value.cpp
+  kit/channel_traffic.cpp resting_frame.cpp kit/node_card.cpp kit/state_value.cpp
   kit/tally.cpp kit/hiding.cpp kit/brief_frame.cpp kit/tally_dots.cpp)
 target_link_libraries(lockstep_figures_catalog PUBLIC lockstep_drawing lockstep_kernel
   lockstep_figures_spacing PRIVATE lockstep_table)

@@ -24,6 +24,7 @@ constexpr ItemAlias renames[] = {
     {"server/*", {"consumer/$1"}},
     // balance
     {"request/*", {"reply/$1"}},
+    {"route/*", {"link/$1"}},
     // cap
     {"store/*", {"result/$1"}},
     // detector

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "figures/resting_frame.h"
+
 namespace lockstep::figures {
 
 FigureCatalog::FigureCatalog() {
@@ -14,6 +16,13 @@ FigureCatalog::FigureCatalog() {
 
 void FigureCatalog::add(TopicFigures figures) {
     std::erase_if(all_, [&](const TopicFigures& entry) { return entry.topic == figures.topic; });
+    figures.diagram = [draw = std::move(figures.diagram), givenFacts = figures.givenFacts](
+                          const Moment& moment, const ViewState& view) {
+        Diagram diagram = draw(moment, view);
+        for (Panel& panel : diagram.panels)
+            bringToRest(panel, view.needs, givenFacts);
+        return diagram;
+    };
     all_.push_back(std::move(figures));
 }
 

@@ -37,10 +37,10 @@ struct TopicFigures {
     // Facts that parts reveal as plain state, such as a server's role. Unlike results, they stay
     // visible during a question unless it hides them by name.
     std::vector<std::string> stateFacts = {};
+    // Facts that a script sets, such as a server's speed. A worksheet hides all others.
+    std::vector<std::string> givenFacts = {};
     TopicEditor editor = {};
     std::vector<std::string> framePanels = {};  // of a new figure; by default, the essential ones
-    // Whether the panels implement Needs::blanks. Otherwise, a worksheet hides every fact.
-    bool drawsBlanks = false;
     // Replaces `measure` in the figure builder, so that lessons do not pay for it.
     std::function<ReservedSpace(const Moment&)> measureFrame = {};
     // For a diagram that reads ViewState::animation.
@@ -62,7 +62,7 @@ public:
     // Has the plain picture of each topic without one of its own.
     FigureCatalog();
 
-    // Replaces any that the topic already has.
+    // Replaces any that the topic already has. Its diagram comes to rest as resting_frame.h says.
     void add(TopicFigures figures);
     // Nothing for a topic without a picture.
     const TopicFigures* find(const std::string& topic) const;

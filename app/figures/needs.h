@@ -8,10 +8,9 @@
 namespace lockstep::figures {
 
 struct Needs {
-    // A compact picture that works on paper: arrows for messages, and no timers, hints or glow.
+    // A picture that works on paper, with arrows for messages. See resting_frame.h.
     bool still = false;
-    // Blanks to write in, at the solution's placements. Nothing that is drawn, including colors,
-    // outlines and the number of cells, may depend on the answers.
+    // Blanks to write in, instead of the answers.
     bool blanks = false;
     // Narrow cards instead of a large panel, because the text would be too small otherwise.
     bool abbreviations = false;

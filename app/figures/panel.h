@@ -58,6 +58,12 @@ struct LegendName {
 
 using DrawPanel = std::function<void(drawing::Figure&, const drawing::Rect&)>;
 
+enum class OnWorksheet : std::uint8_t {
+    withoutAnswers,  // and with the blanks that its marks declare
+    empty,           // even the number and the places of its marks are answers
+    asDrawn,         // its blanks need a layout of their own, so it reads Needs::blanks
+};
+
 // What a panel adds when it is drawn in a frame of the figure builder.
 struct FrameParts {
     std::vector<LegendItem> legend = {};  // only the symbols that this frame uses
@@ -65,6 +71,9 @@ struct FrameParts {
     // if they draw the same in it. Its area has the top and height of the panel's.
     double gutterWidth = 0;
     DrawPanel drawGutter = {};
+    // Replaces `legend` on a worksheet, where the symbols that a frame uses would be a hint.
+    std::vector<LegendItem> worksheetLegend = {};
+    OnWorksheet onWorksheet = OnWorksheet::withoutAnswers;
 };
 
 // A live diagram offers the still rendering of the panel NAME as NAME:still.

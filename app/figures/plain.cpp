@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/kit/add_button.h"
+
+#include "figures/kit/answers.h"
 #include "figures/kit/card_graph.h"
-#include "figures/kit/frozen_panel.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/node_graph.h"
@@ -178,8 +179,7 @@ Diagram plainDiagram(const Moment& moment, const ViewState& view) {
     }
     Diagram diagram{"Nothing has happened yet.", text::join(sentences, " "), {}};
     if (const Facts facts = factsOfAll(world); !facts.empty())
-        diagram.panels.push_back(factsPanel(facts));
-    if (view.needs.still && !diagram.panels.empty()) freezePanel(diagram.panels.front(), view);
+        diagram.panels.push_back(emptyOnWorksheet(factsPanel(facts)));
     diagram.panels.push_back(view.needs.still ? plainFrame(moment, view) : clusterPanel(moment));
     return diagram;
 }
@@ -189,7 +189,6 @@ Diagram plainDiagram(const Moment& moment, const ViewState& view) {
 TopicFigures plainFigures(std::string topic) {
     TopicFigures figures{topic};
     figures.diagram = withAddButtonPlace(plainDiagram);
-    figures.drawsBlanks = true;
     figures.legend = [topic = std::move(topic)](Size room) {
         return legendOf(topic,
                         {{"",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/sheet_parts.h"
 
+#include "figures/kit/answers.h"
+
 #include <cmath>
 
 namespace lockstep::figures::sheets {

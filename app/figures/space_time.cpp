@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "figures/space_time.h"
 
+#include "figures/resting_frame.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -228,7 +230,11 @@ Figure spaceTime(const Moment& moment, const SpaceTimeOptions& options) {
 Panel spaceTimePanel(const Moment& moment, Step first, const ViewState& view) {
     const std::string& topic = moment.after->setup().scenario.topic;
     // The clock events in a script's header are not steps, so a story would leave them out.
-    if (topic == "clocks" && view.needs.still) return clocks::spaceTimeFrame(moment, first, view);
+    if (topic == "clocks" && view.needs.still) {
+        Panel events = clocks::spaceTimeFrame(moment, first, view);
+        bringToRest(events, view.needs);
+        return events;
+    }
     const SequenceStyle style = storyStyle(topic);
     return sequencePanel("space-time", readStory(moment, first, style, view.edits.get()), view);
 }

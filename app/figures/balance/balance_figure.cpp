@@ -4,6 +4,7 @@
 
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/still_panel.h"
 #include "figures/kit/token_flow.h"
@@ -12,12 +13,10 @@ namespace lockstep::figures::balance {
 namespace {
 
 Panel framePanel(const ScenePointer& scene) {
-    const ViewState& view = scene->view;
     if (scene->size() > maxFrameServers)
-        return {"servers",
-                {{Dock::center, {200, 110}, {280, 170}}},
-                view.needs.blanks ? blankArea("servers") : drawScene(scene, addSpread)};
-    const CardSizes sizes = view.reserved.atLeast(measureCards(*scene));
+        return emptyOnWorksheet(
+            {"servers", {{Dock::center, {200, 110}, {280, 170}}}, drawScene(scene, addSpread)});
+    const CardSizes sizes = scene->view.reserved.atLeast(measureCards(*scene));
     const auto rows = static_cast<double>(std::max<std::size_t>(2, scene->size()));
     const double fixed = 42 + sizes.nameWidth + sizes.noteWidth;
     const double tray = std::clamp(30.0 * (scene->after.asked / rows + 2), 120.0, 250.0);
@@ -28,7 +27,7 @@ Panel framePanel(const ScenePointer& scene) {
                 drawScene(scene, addServersPanel)};
     std::vector<LegendItem>& legend = panel.frame.legend;
     legend.push_back({"balancer", "LB is the load balancer."});
-    if (view.needs.blanks) return panel;
+    panel.frame.worksheetLegend = legend;
     legend.push_back({"open-request", "open request",
                       shapeIcon(Circle{{}, 6}, outlined(Ink::follower.soft(), Ink::follower, 1))});
     if (scene->plan.probes.seconds > 0)
@@ -66,21 +65,27 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
                                            {900, std::max(300.0, 30 * rows)}};
     Panel servers{"servers", {live}, drawScene(scene, addServersPanel)};
     if (rows <= 3) servers.placements.push_back({Dock::center, {640, 104}, live.preferred, true});
-    result.panels.push_back(view.needs.still ? framePanel(scene) : servers);
-    addStripPanels(result.panels, scene, moment);
-    if (view.needs.still) result.heading = text::count(world.asked, "request");
-    if (!view.needs.still && scene->size() > maxServerRows)
-        result.panels.push_back({"spread",
-                                 {{Dock::right, {200, 110}}},
-                                 drawScene(scene, addSpread),
-                                 PanelKind::optional});
-    if (!view.needs.still) addHistogramPanels(result.panels, world);
+    result.heading = text::count(world.asked, "request");
+    result.panels.push_back(servers);
+    addLookupPanel(result.panels, scene);
+    if (view.needs.still) {
+        result.panels.front() = framePanel(scene);
+        addTablePanels(result.panels, *scene, moment);
+    } else {
+        addStripPanels(result.panels, scene);
+        if (scene->size() > maxServerRows)
+            result.panels.push_back({"spread",
+                                     {{Dock::right, {200, 110}}},
+                                     drawScene(scene, addSpread),
+                                     PanelKind::optional});
+        addHistogramPanels(result.panels, world);
+    }
     if (core::asksWho(world.settings.policy) && scene->size() <= maxFrameServers)
         result.panels.push_back(
-            {"moves",
-             {{Dock::center, {300, std::max(240.0, 24 * rows)}, {380, 290}}},
-             view.needs.blanks ? blankArea("moves") : drawScene(scene, addClientMoves),
-             PanelKind::extra});
+            emptyOnWorksheet({"moves",
+                              {{Dock::center, {300, std::max(240.0, 24 * rows)}, {380, 290}}},
+                              drawScene(scene, addClientMoves),
+                              PanelKind::extra}));
     return result;
 }
 
@@ -173,12 +178,13 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"active.SERVER", "queue.SERVER", "current.SERVER", "weight.SERVER",
                                 "speed.SERVER", "health.SERVER", "state.SERVER", "backup.SERVER",
                                 "requests"},
+                 .givenFacts = {"state.SERVER", "backup.SERVER", "weight.SERVER", "speed.SERVER",
+                                "mean.SERVER"},
                  .editor = {.diagram = setUpDiagram,
                             .hint = "Click any name or value in the table to change it.",
                             .problems = findProblems,
                             .capture = captureState,
                             .target = reachTarget},
-                 .drawsBlanks = true,
                  .measureFrame = measureFrame,
                  .timeStep = timeStep,
                  .followsClock = true,

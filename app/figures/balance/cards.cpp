@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "figures/balance/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/card.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/still_panel.h"
@@ -28,8 +29,7 @@ double signWidth(const Scene& scene, ServerId id) {
 std::vector<Phrase> cardNotes(const Scene& scene, ServerId id) {
     std::vector<Phrase> notes = notesOf(scene.after, id);
     const std::string exclusion = exclusionOf(scene.after, id);
-    if ((scene.view.needs.still || scene.view.needs.miniature) && !scene.view.needs.blanks &&
-        !exclusion.empty())
+    if (!scene.hasPills() && !scene.view.needs.blanks && !exclusion.empty())
         notes.insert(notes.begin(), exclusion);
     return notes;
 }
@@ -170,9 +170,9 @@ void addServerCard(Figure& figure, const Scene& scene, const Layout& layout, Ser
     const double y = card.height / 2;
     const double linkStart = layout.countRoom > 8 ? layout.countRoom : 0;
     mark.add("area", Box{body, 0}, {});
-    if (!scene.view.needs.blanks)
-        mark.add("link", segment({linkStart, y}, {left, y}),
-                 stroked(scene.wins(id) ? Ink::accent : Ink::line, 1.6));
+    mark.add("link", segment({linkStart, y}, {left, y}),
+             stroked(scene.wins(id) ? Ink::accent : Ink::line, 1.6))
+        .isAnswer = true;
     addServerBody(mark, scene, id, {left, 0, card.width - left, card.height});
     for (std::size_t i = 0; i < layout.slots; ++i) {
         const double x = workers.x + workers.height * (static_cast<double>(i) + 0.5);
@@ -195,7 +195,7 @@ void addTray(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     Mark& mark = addMark(figure, {"requests", scene.name(id)}, Role::note, Layer::nodes,
                          card.corner(), "The requests at " + scene.label(id) + '.');
     mark.of = {"server", scene.name(id)};
-    if (scene.view.needs.blanks) return addBlank(mark, "blank", grown(tray, -2));
+    addAnswerBox(mark, "blank", grown(tray, -2));
     mark.add("area", Box{tray, 0}, {});
     const Rect queue = moved(layout.queue, layout.offsetOf(id) - card.corner());
     if (layout.hasBars) {
@@ -261,7 +261,7 @@ std::size_t longestQueue(const Scene& scene, std::size_t slots) {
     auto open = static_cast<std::uint32_t>(scene.view.reserved.atLeast(measureCards(scene)).open);
     // The requests that fail in a crash keep their places.
     for (const auto& [index, time] : scene.plan.errors)
-        if (!scene.view.needs.still) open = std::max(open, scene.before.servers[index].conns);
+        open = std::max(open, scene.before.servers[index].conns);
     return open - std::min<std::size_t>(open, slots);
 }
 
@@ -286,7 +286,7 @@ CardSizes measureCards(const Scene& scene) {
         for (const Phrase& note : notesOf(scene.after, id))
             most.noteWidth =
                 std::max(most.noteWidth, textWidth(note.text, size::small) + signWidth(scene, id));
-        if (scene.view.needs.still || scene.view.needs.miniature)
+        if (!scene.hasPills())
             most.noteWidth =
                 std::max(most.noteWidth, textWidth(exclusionOf(scene.after, id), size::small));
         most.open = std::max<double>(most.open, scene.after.server(id).conns);

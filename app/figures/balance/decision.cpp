@@ -400,7 +400,7 @@ void addPolicyText(Figure& figure, const Scene& scene, const Phrase& detail, con
         add("title", name, width > 160 ? size::body : size::label, Weight::bold, Ink::text,
             layout.hasLinkQueues ? 0 : -lineHeight);
     // In a live run, the callout is the only voice.
-    const bool isNarrated = scene.view.needs.spareRoom && !scene.shows(commentaryNotation);
+    const bool isNarrated = !scene.shows(commentaryNotation);
     if (!layout.hasLinkQueues && !isNarrated)
         add("rule", rule, size::small, Weight::regular, Ink::muted, detailHeight);
     add("detail", detail, size::small, Weight::medium, Ink::text, 0);

@@ -7,6 +7,7 @@
 #include "balance/health.h"
 #include "figures/balance/editing.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/claims.h"
 
 namespace lockstep::figures::balance {
@@ -82,11 +83,10 @@ void reserveLatencyBars(Layout& layout, const Scene& scene) {
 
 Layout layOutGraph(const Scene& scene, const Rect& area, bool hasLinkQueues = false) {
     constexpr double clientsInset = 8;
-    const Needs& needs = scene.view.needs;
-    const GraphProportions& sizes = hasLinkQueues     ? linkQueueGraph
-                                    : needs.still     ? stillGraph
-                                    : needs.miniature ? miniatureGraph
-                                                      : liveGraph;
+    const GraphProportions& compact = scene.view.needs.still ? stillGraph : miniatureGraph;
+    const GraphProportions& sizes = hasLinkQueues      ? linkQueueGraph
+                                    : scene.hasPills() ? liveGraph
+                                                       : compact;
     const auto count = static_cast<double>(scene.size());
     Layout layout;
     layout.area = area;
@@ -96,8 +96,8 @@ Layout layOutGraph(const Scene& scene, const Rect& area, bool hasLinkQueues = fa
     layout.radius = sizes.hubRadius.of(area.width);
     layout.clients = {area.x + layout.radius + clientsInset, y};
     layout.balancer = {area.x + sizes.balancerX.of(area.width), y};
-    const bool hasCards = needs.still || (scene.size() <= maxServerRows &&
-                                          layout.area.height >= sizes.minCardPitch * count);
+    const bool hasCards =
+        scene.size() <= maxServerRows && layout.area.height >= sizes.minCardPitch * count;
     const double links = (hasCards ? sizes.linksToCards : sizes.linksToTiles).of(area.width);
     const double left = layout.balancer.x + layout.radius + links;
     layout.servers = {left, area.y, layout.area.right() - left, layout.area.height};
@@ -151,6 +151,7 @@ void addClients(Figure& figure, const Scene& scene, const Layout& layout) {
 }
 
 void addBalancer(Figure& figure, const Scene& scene, const Layout& layout) {
+    constexpr double minIconRadius = 16;
     const bool isDown = scene.after.crashed;
     const double radius = layout.radius;
     Mark& mark = addMark(
@@ -159,7 +160,7 @@ void addBalancer(Figure& figure, const Scene& scene, const Layout& layout) {
                : "The load balancer. Algorithm: " + policyName(scene.after.settings.policy) + '.');
     addNodeBody(mark, {2 * radius, 2 * radius}, {.isDown = isDown, .width = 1.6});
     if (isDown) addCrashBadge(mark, onCircle({}, radius, 135), 7);
-    if (scene.view.needs.still) {
+    if (radius < minIconRadius) {
         mark.label("name", "LB", {}, size::small, Weight::bold, Ink::text);
         return;
     }
@@ -186,17 +187,18 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
     path.steps.back().to = layout.cardEdgeOf(id);
     constexpr Ink ink = Ink::accent;
     const bool isSampled = samples(scene.after.settings.policy) && scene.score(id) &&
-                           (scene.winner || !scene.view.needs.still);
-    Mark& mark =
-        addMark(figure, {scene.view.needs.still ? "route" : "link", scene.name(id)},
-                Role::decoration, scene.wins(id) || isSampled ? Layer::links : Layer::backdrop);
+                           (scene.winner || !scene.moving.empty());
+    Mark& mark = addMark(figure, {"link", scene.name(id)}, Role::decoration,
+                         scene.wins(id) || isSampled ? Layer::links : Layer::backdrop);
     const core::World& world = scene.believed(id);
     if (figure.claims)
         claimFact(figure, mark.id, "health." + quotedPart(scene.name(id)),
                   core::healthText(world, id));
-    const bool isOut = !scene.view.needs.still && scene.isTakenOut(id);
+    const bool isOut = scene.isTakenOut(id);
     Style style = stroked(Ink::line, 1.6);
-    if (!scene.view.needs.blanks && !scene.usable(world, id))
+    mark.blanks.push_back(part("line", path, style));
+    const Answers answers(mark.parts);
+    if (!scene.usable(world, id))
         style = exclusionOf(world, id).empty() ? stroked(Ink::muted, 1.2, Dash::dashed)
                                                : stroked(Ink::no, 1.6, Dash::dotted);
     if (isSampled && !isOut) style = stroked(ink, 1.8, Dash::dashed);
@@ -212,7 +214,7 @@ void addLink(Figure& figure, const Scene& scene, const Layout& layout, ServerId 
         mark.add("flash", path, stroked(ink, 3.4)).style.opacity = flash;
     const bool endsAtWorker = layout.hasLinkQueues && layout.slots > 0 && !isOut &&
                               scene.after.server(id).waiting == 0 && scene.shows("balancer");
-    if (scene.wins(id) && (scene.view.needs.still || endsAtWorker))
+    if (scene.wins(id) && (!layout.hasClients() || endsAtWorker))
         mark.add("head", arrowHead(layout.cardEdgeOf(id) - Point{4, 0}, {1, 0}, 8, 9), filled(ink));
 }
 
@@ -263,11 +265,11 @@ Path Layout::linkTo(double y) const {
 }
 
 static void addGraph(Figure& figure, const Scene& scene, const Layout& layout) {
-    const bool isFrame = scene.view.needs.still;
-    if (!layout.hasCards() || (isCrowded(scene.after) && !isFrame)) addFlows(figure, scene, layout);
+    if (!layout.hasCards() || (isCrowded(scene.after) && layout.hasClients()))
+        addFlows(figure, scene, layout);
     for (std::size_t i = 0; layout.hasCards() && i < scene.size(); ++i)
         addLink(figure, scene, layout, serverAt(i));
-    if (!isFrame) addClients(figure, scene, layout);
+    if (layout.hasClients()) addClients(figure, scene, layout);
     if (scene.shows("balancer")) addBalancer(figure, scene, layout);
     if (layout.hasLinkQueues) {
         addLinkQueues(figure, scene, layout);
@@ -275,19 +277,15 @@ static void addGraph(Figure& figure, const Scene& scene, const Layout& layout) {
     } else {
         layout.hasCards() ? addCards(figure, scene, layout) : addTiles(figure, scene, layout);
     }
-    if (!isFrame && !scene.view.needs.miniature) addDecision(figure, scene, layout);
-    if (!scene.view.needs.blanks) {
-        addTraffic(figure, scene, layout);
-    } else if (layout.hasCards()) {
-        addTrays(figure, scene, layout, {});
-    }
+    if (scene.hasPills()) addDecision(figure, scene, layout);
+    const Answers answers(figure.marks);
+    addTraffic(figure, scene, layout);
     if (scene.view.controls) addRunControls(figure, scene, layout);
 }
 
 void addServersPanel(Figure& figure, const Scene& scene, const Rect& area) {
-    const Needs& needs = scene.view.needs;
     const bool hasLinkQueues =
-        !needs.still && !needs.miniature && scene.size() <= maxServerRows &&
+        scene.hasPills() && scene.size() <= maxServerRows &&
         area.height >= linkQueueGraph.minCardPitch * static_cast<double>(scene.size());
     addGraph(figure, scene, layOutGraph(scene, area, hasLinkQueues));
 }

@@ -199,8 +199,8 @@ Rect policyMenuRect(const Scene& scene, const Layout& layout) {
     constexpr double padding = 32;
     const ViewState& view = scene.view;
     const double top = layout.balancer.y - layout.radius - nameHeight - height;
-    if (!view.controls || !view.controls->canChangeHeader || view.needs.still ||
-        view.needs.miniature || top < layout.area.y || !scene.shows("algorithm"))
+    if (!view.controls || !view.controls->canChangeHeader || top < layout.area.y ||
+        !scene.shows("algorithm"))
         return {};
     // The links to the servers rise to the right of it.
     const double right = layout.balancer.x + layout.radius;

@@ -69,6 +69,8 @@ struct Scene : StepOf<core::World> {
     std::size_t size() const { return after.servers.size(); }
     bool isFullSpeed() const { return view.animation.isFullSpeed; }
     bool shows(std::string_view notation) const;
+    // Whether the links have room for the reasons of a pick. Otherwise, the cards give them.
+    bool hasPills() const { return !view.needs.still && !view.needs.miniature; }
     bool wins(ServerId id) const { return winner && winner->server == id; }
     // While the load balancer compares the servers for `pick`.
     MotionPhase scoring() const { return {pick->phase.start - pick->pause, scoringSeconds}; }
@@ -118,6 +120,7 @@ struct Layout {
     bool hasNumbers = false;
 
     bool hasCards() const { return columns == 0; }
+    bool hasClients() const { return clients.x < balancer.x; }
     Rect rectOf(ServerId id) const;
     Point offsetOf(ServerId id) const { return {0, pitch.height * id.index}; }
     Point doorOf(ServerId id) const { return {servers.x, rectOf(id).center().y}; }
@@ -176,8 +179,10 @@ void addSpread(Figure& figure, const Scene& scene, const Rect& area);
 void addLatencyBars(Figure& figure, const Scene& scene, const Rect& area);
 void addHistogramPanels(std::vector<Panel>& panels, const core::World& world);
 
-// The panels below the graph. In a frame, the picks are a table.
-void addStripPanels(std::vector<Panel>& panels, const ScenePointer& scene, const Moment& moment);
+// The panels below the graph. A frame has tables instead of strips.
+void addLookupPanel(std::vector<Panel>& panels, const ScenePointer& scene);
+void addStripPanels(std::vector<Panel>& panels, const ScenePointer& scene);
+void addTablePanels(std::vector<Panel>& panels, const Scene& scene, const Moment& moment);
 Panel pickTablePanel(const Scene& scene, const Moment& moment);
 inline constexpr std::size_t maxFrameServers = 12;
 

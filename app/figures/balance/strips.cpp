@@ -9,6 +9,7 @@
 
 #include "balance/hashing.h"
 #include "figures/balance/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/card.h"
 #include "figures/kit/still_panel.h"
 
@@ -193,6 +194,13 @@ void addTotalsRow(Figure& figure, const Scene& scene, const Rect& area) {
     addTotals(figure, totalsOf(scene, area.width < 600), area);
 }
 
+// With automatic traffic, a strip would change too quickly to be read.
+PanelKind stripKind(const Scene& scene) {
+    const core::Settings& settings = scene.after.settings;
+    const bool isAutomatic = settings.arrivals || settings.loop == core::Loop::closed;
+    return isAutomatic ? PanelKind::extra : PanelKind::optional;
+}
+
 ValueTable frameTotals(const core::World& world) {
     ValueTable table;
     table.rows.push_back({{"total", "requests"}, "Requests", text::grouped(world.asked)});
@@ -210,26 +218,21 @@ ValueTable frameTotals(const core::World& world) {
 
 }  // namespace
 
-void addStripPanels(std::vector<Panel>& panels, const ScenePointer& scene, const Moment& moment) {
-    const ViewState& view = scene->view;
-    const core::Settings& settings = scene->after.settings;
-    // With automatic traffic, a strip would change too quickly to be read.
-    const bool isAutomatic = settings.arrivals || settings.loop == core::Loop::closed;
-    const PanelKind kind =
-        isAutomatic && !view.needs.still ? PanelKind::extra : PanelKind::optional;
-    if (isRing(settings.policy) || settings.policy == Policy::maglev) {
-        const Panel lookup{"lookup",
-                           {{Dock::bottom, stripSize}},
-                           view.needs.blanks ? blankArea("lookup") : drawScene(scene, addLookup),
-                           kind};
-        panels.push_back(view.needs.still ? stillPanel(lookup) : lookup);
-    }
-    if (view.needs.still) {
-        panels.push_back(pickTablePanel(*scene, moment));
-        panels.push_back(valuesPanel("totals", "", frameTotals(scene->after), view));
-        return;
-    }
-    panels.push_back({"picks", {{Dock::bottom, stripSize}}, drawScene(scene, addPicks), kind});
+void addLookupPanel(std::vector<Panel>& panels, const ScenePointer& scene) {
+    const Policy policy = scene->after.settings.policy;
+    if (!isRing(policy) && policy != Policy::maglev) return;
+    panels.push_back(emptyOnWorksheet(
+        {"lookup", {{Dock::bottom, stripSize}}, drawScene(scene, addLookup), stripKind(*scene)}));
+}
+
+void addTablePanels(std::vector<Panel>& panels, const Scene& scene, const Moment& moment) {
+    panels.push_back(pickTablePanel(scene, moment));
+    panels.push_back(valuesPanel("totals", "", frameTotals(scene.after)));
+}
+
+void addStripPanels(std::vector<Panel>& panels, const ScenePointer& scene) {
+    panels.push_back(
+        {"picks", {{Dock::bottom, stripSize}}, drawScene(scene, addPicks), stripKind(*scene)});
     panels.push_back({"totals",
                       {{Dock::bottom, {stripSize.width, 18}}},
                       drawScene(scene, addTotalsRow),

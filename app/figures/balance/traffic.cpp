@@ -50,7 +50,7 @@ public:
             for (const Visit& visit : station.visits)
                 if (visit.isPresent) flow_.put(restingLook(visit, {index}), station.spotOf(&visit));
         }
-        if (scene.view.needs.still || scene.isFullSpeed()) return;
+        if (!layout.hasClients() || scene.isFullSpeed()) return;
         for (const Hop& hop : scene.plan.hops)
             if (hop.kind == Hop::Kind::plot && !isPlotted(hop))
                 flow_.put(endedLook(hop), {ended_, endedRank(hop, scene.plan)});
@@ -107,8 +107,7 @@ private:
                          layout_.cell};
         queue.group = {"open", scene_.name(id)};
         queue.enclosure = layout_.rectOf(id);
-        queue.isDotQueue = layout_.hasLinkQueues ||
-                           (!scene_.view.needs.still && layout_.cell.height <= largestDot);
+        queue.isDotQueue = layout_.hasLinkQueues || layout_.cell.height <= largestDot;
         if (layout_.slots > 0)
             queue.capacity = settings.queue.value_or(
                 settings.service && !layout_.hasLinkQueues ? fadingPlaces : 0);
@@ -215,8 +214,7 @@ private:
         look.text = number;
         look.isNumbered = true;
         const auto key = keys_.find(request);
-        if (key == keys_.end() || !core::asksWho(world_.settings.policy) || scene_.view.needs.still)
-            return look;
+        if (key == keys_.end() || !core::asksWho(world_.settings.policy)) return look;
         const std::string client = scene_.label(world_.setup->symbols.text(key->second));
         const double width = textWidth(client, size::small, Weight::bold) + 8;
         if (client.empty() || width > layout_.cell.width) return look;
@@ -290,7 +288,7 @@ private:
 
     // A large token passes below the pill on its link, which has the reason for the pick.
     double laneBelowPill() const {
-        return scene_.view.needs.miniature ? 0 : std::min(pillLane, layout_.pitch.height / 2);
+        return scene_.hasPills() ? std::min(pillLane, layout_.pitch.height / 2) : 0;
     }
 
     // What passes a queue on a link stays below it.

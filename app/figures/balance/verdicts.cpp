@@ -50,7 +50,7 @@ void addVerdicts(Figure& figure, const Scene& scene, const Layout& layout) {
             scene.label(id) + (passes ? " passed" : " failed") + " its health check.");
     }
     const std::vector<Hop>& hops = scene.plan.hops;
-    for (std::size_t i = 1; !scene.view.needs.still && i < hops.size(); ++i) {
+    for (std::size_t i = 1; i < hops.size(); ++i) {
         const Hop& hop = hops[i - 1];
         const bool isRetried = hops[i].kind == Hop::Kind::send && hop.kind == Hop::Kind::leave;
         if (isRetried && scene.age >= hop.phase.start)

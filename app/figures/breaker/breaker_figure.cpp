@@ -41,7 +41,7 @@ Panel briefPanel(const Scene& scene, const Moment& moment) {
         nodes.back().machine.up = core::isUp(scene.world, host);
         const State state = scene.breakers[i].reading.state;
         NodeCard card = briefCard(nodes.back(), {core::stateText(state)});
-        card.ink = scene.view.needs.blanks ? Ink::follower : inkOf(state);
+        card.ink = inkOf(state);
         card.bodyId = {"gate", core::nameOf(scene.world, i)};
         cluster.cards.push_back(std::move(card));
     }
@@ -91,10 +91,12 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
         diagram.panels.erase(diagram.panels.begin() + 1);
         return diagram;
     }
-    // Each breaker in a column shows its own state, so the state machine gives way first.
-    if (scene.many() && world.around.callers == 1 && !scene.throttles() && !view.needs.still)
-        std::swap(diagram.panels[1], diagram.panels[2]);
-    if (!view.needs.still) return diagram;
+    if (!view.needs.still) {
+        // Each breaker in a column shows its own state, so the state machine gives way first.
+        if (scene.many() && world.around.callers == 1 && !scene.throttles())
+            std::swap(diagram.panels[1], diagram.panels[2]);
+        return diagram;
+    }
     if (view.needs.abbreviations && hasGatePerHost(scene) && !scene.throttles())
         diagram.panels.front() = briefPanel(scene, moment);
     diagram.panels.push_back(tracePanel(scene));
@@ -166,7 +168,6 @@ void addTo(FigureCatalog& catalog) {
                  .pace = 0.5,
                  .stateFacts = {"state", "state.BREAKER", "dependency.HOST", "calls", "last"},
                  .editor = breakerEditor(),
-                 .drawsBlanks = true,
                  .timeStep = timeStep,
                  .followsClock = true,
                  .notation = {statesNotation, historyNotation, slidersNotation, totalNotation,

@@ -17,8 +17,7 @@ public:
           wiring_(wiring),
           flow_(flow),
           landings_(landings),
-          size_(wiring.wire < 70 || wiring.lanes.size() > 3 || scene.view.needs.miniature ? 21
-                                                                                          : 27) {
+          size_(wiring.wire < 70 || wiring.isCrowded ? 21 : wiring.largestToken) {
         for (const Lane& lane : wiring.lanes) {
             const double level = (wiring.lanes.size() == 1 ? 1 : 0.6) * wiring.wire;
             const double room = std::max(level - 8, std::min(2 * size_ + 2, wiring.wire - 4));
@@ -78,8 +77,8 @@ private:
     }
 
     std::string noteOf(const Entry& entry) const {
-        const bool isCrowded = queues_.size() > (scene_.view.needs.miniature ? 1U : 3U) ||
-                               (scene_.view.animation.isFullSpeed && scene_.stride() > 1);
+        const bool isCrowded =
+            wiring_.isCrowded || (scene_.view.animation.isFullSpeed && scene_.stride() > 1);
         const bool explains =
             wiring_.wire > 100 && entry.ends() && !entry.isCounted && !scene_.throttles();
         // With several hosts, the slanted wires would run through a response's note.

@@ -5,6 +5,7 @@
 
 #include "figures/breaker/circuit.h"
 #include "figures/breaker/health.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/count.h"
 #include "figures/kit/graph.h"
 
@@ -12,6 +13,7 @@ namespace lockstep::figures::breaker {
 namespace {
 
 constexpr std::size_t maxDrawnThreads = 12;
+constexpr double resultHeight = 44;
 
 class CallerDrawing {
 public:
@@ -29,14 +31,14 @@ public:
 
     bool draw() {
         place_.outline ? addBox(*place_.outline) : addCircle();
-        if (scene_.view.needs.blanks) return false;
-        if (!scene_.view.needs.still && !scene_.view.needs.miniature) addResult();
+        const Answers answers(figure_.marks);
+        if (place_.headroom >= resultHeight) addResult();
         if (limit_ > 0) {
             addPool();
             return !hasPoolOnWire_;
         }
         // Without a limit, the threads are only there to end manual calls.
-        if (!world_.around.arrivals && !scene_.view.needs.still && !world_.calls.empty()) {
+        if (!world_.around.arrivals && row_.width > 0 && !world_.calls.empty()) {
             addManualThreads();
             return true;
         }
@@ -65,11 +67,15 @@ private:
     void addCircle() {
         GraphNode node{place_.body.center(), place_.body.width / 2, callerLabel(scene_)};
         if (world_.around.callers > 1) node.state = "× " + std::to_string(world_.around.callers);
-        if (limit_ > 0 && world_.calls.size() >= limit_ && !scene_.view.needs.blanks) {
+        Figure unblocked;
+        addNode(unblocked, "caller", node, {});
+        if (limit_ > 0 && world_.calls.size() >= limit_) {
             node.state = revealing("calls", "blocked");
             node.ink = Ink::no;
         }
-        addNode(figure_, "caller", node, node.name + '.');
+        Mark& mark = addNode(figure_, "caller", node, node.name + '.');
+        mark.isAnswer = true;
+        mark.blanks = unblocked.marks.front().parts;
     }
 
     // The latest result once it has reached the caller, and how long the caller waited for it.

@@ -13,6 +13,7 @@
 #include "figures/breaker/editing.h"
 #include "figures/breaker/health.h"
 #include "figures/cue_space.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/still_panel.h"
 
@@ -23,25 +24,50 @@ constexpr std::size_t maxHostRows = 9;
 
 constexpr double minCallerRadius = 28;
 
-struct Widths {
-    double gate;
-    double wire;
+struct CircuitSizes {
+    double minGate = 148;
+    double minWire = 48;
+    double minHost = 72;
+    double maxCallerRadius = 34;
+    double callerHeight = 2 * minCallerRadius;
+    double notesWidth = 140;
+    double nameHeight = 26;  // above the gate; with less, the name is inside it
+    double ruleHeight = 20;
+    double windowTray = 68;
+    double windowShare = 0.5;  // of the space between the caller and the hosts
+    double minHeight = 0;
+    double largestToken = 27;
+    std::size_t maxRoundHosts = 3;
 };
+
 // Nothing travels in a frame, so its wires can be shorter.
-Widths minMiddle(const Scene& scene) {
-    return scene.view.needs.still ? Widths{134, 34} : Widths{148, 48};
+constexpr CircuitSizes frameSizes{
+    .minGate = 134, .minWire = 34, .minHost = 64, .nameHeight = 5, .windowTray = 62};
+constexpr CircuitSizes laneSizes{.maxCallerRadius = minCallerRadius,
+                                 .callerHeight = 36,
+                                 .notesWidth = 88,
+                                 .nameHeight = 0,
+                                 .ruleHeight = 0,
+                                 .windowTray = 54,
+                                 .windowShare = 0.36,
+                                 .minHeight = 92,
+                                 .largestToken = 21,
+                                 .maxRoundHosts = 1};
+constexpr CircuitSizes stageSizes;
+
+const CircuitSizes& sizesOf(const Scene& scene) {
+    const Needs& needs = scene.view.needs;
+    return needs.still ? frameSizes : needs.miniature ? laneSizes : stageSizes;
 }
 
 std::size_t hostRows(const Scene& scene) {
     return std::min(core::hostCount(scene.world), maxHostRows);
 }
 
-bool isLowCircuit(const Scene& scene) {
-    return scene.view.needs.still || scene.view.needs.miniature;
-}
+bool isLowCircuit(const Scene& scene) { return sizesOf(scene).nameHeight < stageSizes.nameHeight; }
 
 bool hasFlatHosts(const Scene& scene) {
-    return hostRows(scene) > (scene.view.needs.miniature || scene.needsLowRows ? 1U : 3U);
+    return hostRows(scene) > (scene.needsLowRows ? 1 : sizesOf(scene).maxRoundHosts);
 }
 
 // A single host is a circle, except in a frame or lane. Several are a column of boxes.
@@ -49,28 +75,25 @@ double hostWidth(const Scene& scene) {
     double name = 0;
     for (std::size_t i = 0; i < hostRows(scene); ++i)
         name = std::max(name, textWidth(scene.hostLabel(serverAt(i)), size::small, Weight::bold));
-    return hasFlatHosts(scene) ? name + 78
-                               : std::max(name + 10, scene.view.needs.still ? 64.0 : 72.0);
+    return hasFlatHosts(scene) ? name + 78 : std::max(name + 10, sizesOf(scene).minHost);
 }
 
 // A gate whose box is at the origin.
 Gate gateShape(const Scene& scene, double width) {
     if (isLowCircuit(scene) && !hasGatePerHost(scene)) {
-        const double window = scene.view.needs.miniature ? 54 : 62;
-        const double tray = scene.countsInARow() && !scene.throttles() ? 46 : window;
+        const double tray =
+            scene.countsInARow() && !scene.throttles() ? 46 : sizesOf(scene).windowTray;
         return {{0, 0, width, 46 + tray}, 24, tray};
     }
     if (!hasGatePerHost(scene)) {
-        const double tray = scene.countsInARow() && !scene.throttles() ? 55 : 68;
+        const double tray =
+            scene.countsInARow() && !scene.throttles() ? 55 : sizesOf(scene).windowTray;
         return {{0, 0, width, 84 + tray}, 56, tray};
     }
     return hasFlatHosts(scene) ? Gate{{0, 0, width, 22}, 11, 0} : Gate{{0, 0, width, 96}, 26, 48};
 }
 
-// A frame or lane has the breaker's name inside its box.
-double nameHeight(const Scene& scene) {
-    return scene.view.needs.miniature ? 0 : scene.view.needs.still ? 5 : 26;
-}
+double nameHeight(const Scene& scene) { return sizesOf(scene).nameHeight; }
 
 double minCallerWidth(const Scene& scene) {
     return std::clamp(textWidth(callerLabel(scene), size::small, Weight::bold) + 10,
@@ -78,10 +101,13 @@ double minCallerWidth(const Scene& scene) {
                       scene.world.around.callers == 1 ? 96 : 2 * minCallerRadius);
 }
 
-// A frame leaves the rule to its caption, unless it must say which breaker is meant.
+// A low circuit leaves the rule to its caption, unless it must say which breaker is meant.
+bool hasRule(const Scene& scene) {
+    return sizesOf(scene).ruleHeight > 0 && (scene.many() || !isLowCircuit(scene));
+}
+
 double ruleHeight(const Scene& scene) {
-    if (scene.view.needs.miniature) return 0;
-    return scene.view.needs.still && !scene.many() ? 5 : 20;
+    return hasRule(scene) ? sizesOf(scene).ruleHeight : nameHeight(scene);
 }
 
 double circuitHeight(const Scene& scene) {
@@ -89,15 +115,15 @@ double circuitHeight(const Scene& scene) {
     const double gate = gateShape(scene, 0).box.height;
     const double hosts = rows * (hasFlatHosts(scene) ? 26 : 44);
     const bool hasNotes = scene.world.around.threads || scene.world.around.fallback;
-    if (scene.view.needs.miniature)
-        return std::max({gate + 8, hosts, hasNotes && hasGatePerHost(scene) ? 134.0 : 92.0});
+    if (const double least = sizesOf(scene).minHeight; least > 0)
+        return std::max({gate + 8, hosts, hasNotes && hasGatePerHost(scene) ? 134.0 : least});
     if (hasGatePerHost(scene))
         return std::max(hasNotes ? 172.0 : 164.0, rows * (gate + 6) + 4) + ruleHeight(scene);
     return std::max({nameHeight(scene) + gate, hosts, hasNotes ? 134.0 : 0}) + ruleHeight(scene);
 }
 
 Size rowSize(const Scene& scene) {
-    return {minCallerWidth(scene) + 2 * (minMiddle(scene).wire + 1) + minMiddle(scene).gate +
+    return {minCallerWidth(scene) + 2 * (sizesOf(scene).minWire + 1) + sizesOf(scene).minGate +
                 hostWidth(scene),
             circuitHeight(scene)};
 }
@@ -132,8 +158,7 @@ public:
                        isStacked_ ? stackSize(scene)
                                   : Size{std::min(area.width, 720.0), circuitHeight(scene)})),
           flow_(scene.view, true),
-          radius_(scene.view.needs.miniature ? minCallerRadius
-                                             : std::clamp(area_.width / 18, minCallerRadius, 34.0)),
+          radius_(std::clamp(area_.width / 18, minCallerRadius, sizesOf(scene).maxCallerRadius)),
           hostWidth_(std::max(hostWidth(scene), std::min(area_.width / 7, 86.0))) {
         isStacked_ ? layOutStack() : layOutRow();
     }
@@ -146,10 +171,16 @@ public:
                 addGate(figure_, scene_, lanes_[row].gate, flow_, landings_);
             addHost(row);
         }
-        if (scene_.view.needs.blanks) return;
+        const Answers answers(figure_.marks);
         if (lanes_.size() == 1) addLoad();
-        if (scene_.view.needs.still ? scene_.many() : !scene_.view.needs.miniature) addRule();
-        Wiring wiring{caller_, lanes_, wire_, area_.y + nameHeight(scene_), hasNotes};
+        if (hasRule(scene_)) addRule();
+        Wiring wiring{caller_,
+                      lanes_,
+                      wire_,
+                      area_.y + nameHeight(scene_),
+                      hasNotes,
+                      hasFlatHosts(scene_),
+                      sizesOf(scene_).largestToken};
         if (isStacked_) wiring.rest = caller_ + Point{34, 0};
         addCalls(figure_, scene_, wiring, flow_, landings_);
     }
@@ -158,17 +189,17 @@ private:
     void layOutRow() {
         double left = area_.x + std::max(2 * radius_, minCallerWidth(scene_)) + 1;
         const double right = area_.right() - hostWidth_ - 1;
-        const double share = scene_.countsInARow() || scene_.view.needs.miniature ? 0.36 : 0.5;
+        const double share = scene_.countsInARow() ? 0.36 : sizesOf(scene_).windowShare;
         Gate gate =
-            gateShape(scene_, std::clamp(share * (right - left), minMiddle(scene_).gate, 280.0));
+            gateShape(scene_, std::clamp(share * (right - left), sizesOf(scene_).minGate, 280.0));
         // The threads get a share of the wires' spare length.
         if (isBoxed() && world_.around.threads)
-            left += std::clamp(0.4 * (right - left - gate.box.width - 2 * minMiddle(scene_).wire),
+            left += std::clamp(0.4 * (right - left - gate.box.width - 2 * sizesOf(scene_).minWire),
                                0.0, 52.0);
         wire_ = (right - left - gate.box.width) / 2;
         const std::size_t rows = hostRows(scene_);
         const double height = area_.height - ruleHeight(scene_);
-        const double inset = hasGatePerHost(scene_) && !scene_.view.needs.miniature ? 2 : 0;
+        const double inset = hasGatePerHost(scene_) && hasRule(scene_) ? 2 : 0;
         const double pitch = (height - 2 * inset) / static_cast<double>(rows);
         const double above = gate.wireY;
         gate.box.x = left + wire_;
@@ -230,7 +261,7 @@ private:
                 .add("line", inboundWire(lane), wire);
         const Path path = outboundWire(lane);
         Mark& mark = addMark(figure_, {"outbound", row}, Role::decoration, Layer::links);
-        const bool isCut = lane.gate.guard && !scene_.view.needs.blanks && !scene_.throttles() &&
+        const bool isCut = lane.gate.guard && !scene_.throttles() &&
                            isOpenLike(scene_.breakers[*lane.gate.guard].reading.state);
         const std::string_view fact = scene_.many() ? "state.BREAKER" : "state";
         if (isCut) mark.add("cut", path, stroked(Ink::line, 2, Dash::dashed)).reveals = fact;
@@ -245,23 +276,27 @@ private:
     // A breaker is code inside its caller, so a single caller's box encloses it.
     CallerPlace callerPlace() const {
         const double notes =
-            std::min(caller_.x - area_.x + wire_ - 8, scene_.view.needs.miniature ? 88.0 : 140.0);
+            isStacked_ ? 0 : std::min(caller_.x - area_.x + wire_ - 8, sizesOf(scene_).notesWidth);
         if (!isBoxed())
-            return {around(caller_ - Point{radius_, 0}, {2 * radius_, 2 * radius_}), {}, notes};
+            return {around(caller_ - Point{radius_, 0}, {2 * radius_, 2 * radius_}),
+                    {},
+                    notes,
+                    caller_.y - radius_ - area_.y};
         const Rect& gate = lanes_.front().gate.box;
         const bool isLow = isLowCircuit(scene_);
         const double margin = isLow ? 3.5 : 5;
         double top = gate.y - (isLow ? margin : nameHeight(scene_) - 1);
         double bottom = gate.bottom() + margin;
         const bool hasCache = world_.around.fallback && !world_.around.threads;
-        if (hasGatePerHost(scene_) || (scene_.view.needs.still && hasCache)) {
+        if (hasGatePerHost(scene_) || (isLow && hasCache)) {
             top = area_.y + 0.5;
             bottom = area_.bottom() - ruleHeight(scene_) - 0.5;
         }
-        const double height = scene_.view.needs.miniature ? 36 : 2 * minCallerRadius;
+        const double height = sizesOf(scene_).callerHeight;
         return {{area_.x, caller_.y - height / 2, caller_.x - area_.x, height},
                 Rect{area_.x + 1, top, gate.right() + margin - area_.x - 1, bottom - top},
-                notes};
+                notes,
+                caller_.y - height / 2 - area_.y};
     }
 
     void addHost(std::size_t row) {
@@ -273,9 +308,7 @@ private:
             addMuted(addMark(figure_, "more-hosts", Role::note, center, text), "text", text, {});
             return;
         }
-        auto [state, look] = healthOf(scene_, host);
-        if (scene_.view.needs.blanks && !look.isDown)
-            std::tie(state, look) = std::pair("up", NodeLook{});
+        const auto [state, look] = healthOf(scene_, host);
         const std::string name = scene_.hostLabel(host);
         const bool isFlat = hasFlatHosts(scene_);
         Mark& mark =
@@ -288,6 +321,9 @@ private:
                    isFlat ? Anchor::start : Anchor::middle);
         mark.label("state", state, isFlat ? Point{hostWidth_ / 2 - 8, 0} : Point{0, 9}, size::small,
                    Weight::medium, look.ink, isFlat ? Anchor::end : Anchor::middle);
+        // A crash is part of the question, but how a host responds is not.
+        if (look.isDown) mark.blanks = mark.parts;
+        mark.isAnswer = look.isDown;
         concealState(mark, "dependency.HOST");
         const core::CallLog& log = scene_.log;
         for (std::size_t i = log.end(); i-- > log.first() && scene_.isNew(i);)
@@ -385,10 +421,12 @@ bool hasGatePerHost(const Scene& scene) {
 
 Panel graphPanel(const Scene& scene) {
     const Size minimum = rowSize(scene);
-    const Size preferred{scene.view.needs.still ? minimum.width : 620, minimum.height};
+    Size preferred{620, minimum.height};
     std::optional<Scene> low;
-    if (scene.view.needs.still && minimum.height > maxFrameHeight)
-        low.emplace(scene).needsLowRows = true;
+    if (scene.view.needs.still) {
+        preferred = minimum;
+        if (minimum.height > maxFrameHeight) low.emplace(scene).needsLowRows = true;
+    }
     const auto draw = [scene, low, minimum](Figure& figure, const Rect& area) {
         Circuit(figure, low && area.height < minimum.height - 1 ? *low : scene, area).draw();
         if (scene.view.controls) addRunControls(figure, scene, *scene.view.controls);
@@ -399,7 +437,7 @@ Panel graphPanel(const Scene& scene) {
         panel.placements.push_back({Dock::center, stack, {stack.width, 1.4 * stack.height}});
     if (const Size rows = low ? rowSize(*low) : minimum; rows.height < minimum.height)
         panel.placements.push_back({Dock::center, rows, {rows.width, maxFrameHeight}});
-    return scene.view.needs.still ? stillPanel(panel) : panel;
+    return panel;
 }
 
 }  // namespace lockstep::figures::breaker

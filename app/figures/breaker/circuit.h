@@ -14,6 +14,7 @@ struct CallerPlace {
     Rect body;                    // its wire begins in the middle of the right side
     std::optional<Rect> outline;  // around a single caller and its breakers
     double notesWidth = 0;
+    double headroom = 0;  // above its body
 };
 // Returns whether it has notes below its wire.
 bool addCaller(Figure& figure, const Scene& scene, const CallerPlace& place);
@@ -62,6 +63,8 @@ struct Wiring {
     double wire = 0;     // its length on either side of the breaker
     double ceiling = 0;  // the highest that a token may fly
     bool hasCallerNotes = false;
+    bool isCrowded = false;  // its lanes are too close for notes
+    double largestToken = 0;
     std::optional<Point> rest = {};  // of a call that has returned, if the wire has no room for it
 };
 void addCalls(Figure& figure, const Scene& scene, const Wiring& wiring, TokenFlow& flow,

@@ -7,6 +7,7 @@
 
 #include "figures/breaker/circuit.h"
 #include "figures/breaker/editing.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/claims.h"
 #include "figures/kit/count.h"
 #include "figures/kit/graph.h"
@@ -42,12 +43,7 @@ public:
                                          : ItemId("gate")) {}
 
     void draw(TokenFlow& flow, Landings& landings) {
-        if (scene_.view.needs.blanks) {
-            Mark& mark = addMark(figure_, id_, Role::node, Layer::nodes);
-            addBlank(mark, "body", gate_.box);
-            addMuted(mark, "name", "state", {gate_.box.center().x, gate_.box.y + 9});
-            return;
-        }
+        const Answers answers(figure_.marks);
         addBox();
         if (gate_.trayHeight > 0) addTray();
         if (figure_.claims && !scene_.throttles()) claimStates();
@@ -99,6 +95,10 @@ private:
         Mark& mark = addMark(figure_, id_, Role::node, Layer::nodes, origin,
                              name + revealing(fact, gate_.guard ? ": " + status : "") + '.');
         mark.lit = hasState && scene_.isNew(shown_.change);
+        addBlanks(mark, [&](Mark& sheet) {
+            addBlank(sheet, "body", box);
+            addMuted(sheet, "name", "state", {0, box.y + 9});
+        });
         mark.add("body", Box{box, std::min(cornerRadius, box.height / 3)},
                  outlined(ink.soft(), ink, 2));
         if (isLarge_)
@@ -145,7 +145,7 @@ private:
         const core::Reading& reading = shown_.reading;
         if (state_ != State::open || reading.openedAt == core::never) return;
         const double radius = isLarge_ ? 18 : 7;
-        const double inset = scene_.view.needs.miniature ? box.width - radius - 8 : radius + 8;
+        const double inset = mark.find("name") && !isLarge_ ? box.width - radius - 8 : radius + 8;
         const Point center = box.corner() + Point{inset, radius + (isLarge_ ? 8 : 5)};
         mark.add("wait-face", Circle{center, radius}, filled(Ink::panel)).role =
             PartRole::timerDial;

@@ -8,6 +8,7 @@
 #include "figures/breaker/scene.h"
 #include "figures/breaker/shop.h"
 #include "figures/chart.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/axis.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/table.h"
@@ -62,8 +63,7 @@ std::vector<Column> columnsOf(const Scene& scene) {
         if (entry.changesState() && !periods.empty()) periods.back().end = &entry;
         if (entry.begins() && entry.kind != Kind::starved) {
             if (!entry.changesState() && !periods.empty()) periods.pop_back();
-            if (!scene.view.needs.blanks)
-                columns.insert(columns.end(), periods.begin(), periods.end());
+            columns.insert(columns.end(), periods.begin(), periods.end());
             periods.clear();
         }
         if (entry.begins()) columns.push_back({&entry, &entry, i});
@@ -71,14 +71,18 @@ std::vector<Column> columnsOf(const Scene& scene) {
         for (auto call = columns.rbegin(); entry.ends() && call != columns.rend(); ++call)
             if (call->isCall() && call->begin->call == entry.call) *call = {call->begin, &entry, i};
     }
-    if (!scene.many() && !scene.view.needs.still)
-        columns.insert(columns.end(), idle[0].begin(), idle[0].end());
+    if (!scene.many()) columns.insert(columns.end(), idle[0].begin(), idle[0].end());
     return columns;
 }
 
-// A frame has the last few calls, and starts with one.
+// A frame has the last few calls, and starts and ends with one. On a worksheet, the periods between
+// them would show that the state has changed.
 std::vector<Column> frameColumns(const Scene& scene) {
     std::vector<Column> columns = columnsOf(scene);
+    while (!columns.empty() && !columns.back().isCall())
+        columns.pop_back();
+    if (scene.view.needs.blanks)
+        std::erase_if(columns, [](const Column& column) { return !column.isCall(); });
     auto first = columns.end();
     std::size_t calls = 0;
     for (auto column = columns.end(); column != columns.begin() && calls < maxFrameCalls;) {
@@ -127,14 +131,14 @@ void addColumn(Figure& figure, const Scene& scene, const Column& column, Point a
     mark.lit = scene.isNew(column.index);
     mark.label("number", "call " + std::to_string(begin.call), {0, 7}, size::small,
                Weight::semibold, Ink::text);
-    if (scene.view.needs.still) addMuted(mark, "time", time, {0, 21});
-    if (scene.view.needs.blanks) {
-        mark.description = {};
-        addBlank(mark, "result", around({0, 43}, {columnSize.width - 4, 26}));
-        return addBlank(mark, "state", around({0, 73}, {columnSize.width - 4, bandHeight}));
+    if (scene.view.needs.still) {
+        addMuted(mark, "time", time, {0, 21});
+        mark.blanks = mark.parts;
+        addAnswerBox(mark, "result", around({0, 43}, {columnSize.width - 4, 26}));
+        addAnswerBox(mark, "state", around({0, 73}, {columnSize.width - 4, bandHeight}));
+        return addSign(mark, column.end->kind, {0, 44}, 8.5, begin.isProbe);
     }
-    addSign(mark, column.end->kind, {0, scene.view.needs.still ? 44.0 : 26.0}, 8.5, begin.isProbe);
-    if (scene.view.needs.still) return;
+    addSign(mark, column.end->kind, {0, 26}, 8.5, begin.isProbe);
     mark.label("word", outcomeOf(column.end->kind).word, {0, 44}, size::small, Weight::regular,
                Ink::text);
     addMuted(mark, "more", detailOf(scene, column), {0, 57});
@@ -161,7 +165,7 @@ void addColumns(Figure& figure, const Scene& scene, const std::vector<Column>& c
             columns[i + 1].begin->guard == first.begin->guard)
             continue;
         const double width = columnSize.width * static_cast<double>(i + 1 - start) - 2;
-        if (hasState(start) && !scene.view.needs.blanks) {
+        if (hasState(start)) {
             const ItemId id = first.isCall() ? ItemId("band", first.begin->call)
                                              : ItemId("idle-band", first.index, first.begin->guard);
             Mark& mark = addMark(figure, id, Role::decoration, cornerOf(start));
@@ -398,21 +402,16 @@ Panel callsPanel(const Scene& scene) {
         },
         PanelKind::optional};
     for (const Column& column : columns)
-        if (!scene.view.needs.blanks && column.isCall())
-            panel.frame.legend.push_back(signLegend(column.end->kind));
+        if (column.isCall()) panel.frame.legend.push_back(signLegend(column.end->kind));
     return panel;
 }
 
 Panel tracePanel(const Scene& scene) {
     Table table{.corner = "call (response)"};
     const double width = cellTextWidth("forced open") + 6;
-    table.columns = {{"decision", width, "last"},
-                     {"failure count", width, "failures"},
+    table.columns = {{"decision", cellTextWidth("no thread"), "last"},
+                     {"failures", cellTextWidth("failures"), "failures"},
                      {"state after", width, "state"}};
-    if (scene.view.needs.abbreviations) {
-        table.columns[0].textWidth = cellTextWidth("no thread");
-        table.columns[1] = {"failures", cellTextWidth("failures"), "failures"};
-    }
     static const std::map<Kind, std::string> responses{{Kind::passed, ""},
                                                        {Kind::succeeded, " (OK)"},
                                                        {Kind::slow, " (slow)"},

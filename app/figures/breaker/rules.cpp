@@ -6,6 +6,7 @@
 
 #include "drawing/bounds.h"
 #include "figures/breaker/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/state_machine.h"
 #include "figures/kit/still_panel.h"
 
@@ -96,22 +97,22 @@ void markTransition(StateMachine& machine, const Scene& scene, const Entry& entr
     } else if (from == 2 && entry.isLate) {
         way->label = "late result";
     }
-    way->isTaken = !scene.view.needs.still;
+    way->isTaken = true;
 }
 
 StateMachine machineOf(const Scene& scene) {
     const core::Rules& rules = scene.world.rules;
-    const bool showsRun = scene.hasStarted || !scene.view.needs.still;
-    StateMachine machine{.isCompact = !scene.view.needs.still,
-                         .activityReveals = scene.view.needs.still ? "" : "state",
-                         .labelsReveal = "dial.trip"};
+    const bool isCompact = !scene.view.needs.still;
+    const bool showsRun = scene.hasStarted || isCompact;
+    StateMachine machine{
+        .isCompact = isCompact, .activityReveals = "state", .labelsReveal = "dial.trip"};
     const std::string details[] = {"calls pass", "calls rejected",
                                    text::count(rules.probes, "probe")};
     for (const State place : {State::closed, State::open, State::halfOpen}) {
         const auto count = std::count_if(scene.breakers.begin(), scene.breakers.end(),
                                          [&](auto& one) { return one.reading.state == place; });
-        const bool isActive = count > 0 && showsRun && !scene.view.needs.blanks;
-        Phrase detail = scene.view.needs.still ? details[placeOf(place)] : "";
+        const bool isActive = count > 0 && showsRun;
+        Phrase detail = isCompact ? "" : details[placeOf(place)];
         if (scene.many()) detail = revealing("state.BREAKER", text::count(count, "breaker"), "?");
         machine.states.push_back({{"state", core::stateText(place)},
                                   core::stateText(place),
@@ -136,17 +137,17 @@ StateMachine machineOf(const Scene& scene) {
     std::optional<std::size_t> change;
     for (const Shown& shown : scene.breakers)
         change = std::max(change, shown.change);
-    if (change && !scene.view.needs.blanks) markTransition(machine, scene, scene.log[*change]);
+    if (change) markTransition(machine, scene, scene.log[*change]);
     return machine;
 }
 
 // None of the usual transitions applies in a manual state, so it has a machine of its own.
-StateMachine manualMachineOf(StateMachine machine, State state, const Scene& scene) {
+StateMachine manualMachineOf(StateMachine machine, State state) {
     const char* detail = state == State::disabled ? "calls pass" : "calls rejected";
     machine.states.resize(1);
     machine.states.push_back({{"state", state == State::disabled ? "disabled" : "open"},
                               core::stateText(state),
-                              scene.view.needs.still ? detail : "",
+                              machine.isCompact ? "" : detail,
                               inkOf(state),
                               true});
     machine.transitions = {{{"way", "by-hand"}, 0, 1, "manually"},
@@ -157,13 +158,11 @@ StateMachine manualMachineOf(StateMachine machine, State state, const Scene& sce
 // Without the call graph, each breaker's item is the state that it is in.
 Panel statesPanel(const Scene& scene) {
     const StateMachine machine = machineOf(scene);
-    Panel panel = stateMachinePanel("states", machine, scene.view, PanelKind::optional);
+    Panel panel = stateMachinePanel("states", machine, PanelKind::optional);
     const State first = scene.breakers.front().reading.state;
     // It keeps the usual machine's space, so that the other panels stay where they are.
-    if (isManual(first) && !scene.many() && !scene.view.needs.blanks)
-        panel.draw =
-            stateMachinePanel("states", manualMachineOf(machine, first, scene), scene.view).draw;
-    if (scene.view.needs.still) return panel;
+    if (isManual(first) && !scene.many())
+        panel.draw = stateMachinePanel("states", manualMachineOf(machine, first)).draw;
     panel.draw = [scene, draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
         draw(figure, area);
         if (findMark(figure, "caller")) return;
@@ -265,11 +264,10 @@ Phrase nextRuleOf(const Scene& scene, std::size_t guard) {
 
 Panel rulesPanel(const Scene& scene) {
     if (!scene.throttles()) return statesPanel(scene);
-    return {
-        "throttle",
-        {{Dock::bottom, throttleSize}, {Dock::right, throttleSize}},
-        scene.view.needs.blanks ? blankArea("throttle") : DrawPanel(drawWith(addThrottle, scene)),
-        PanelKind::optional};
+    return emptyOnWorksheet({"throttle",
+                             {{Dock::bottom, throttleSize}, {Dock::right, throttleSize}},
+                             drawWith(addThrottle, scene),
+                             PanelKind::optional});
 }
 
 }  // namespace lockstep::figures::breaker

@@ -153,8 +153,7 @@ double addTripMenu(Figure& figure, const Scene& scene, const Rect& row) {
     const State state = scene.breakers[scene.world.shown].reading.state;
     const bool usesRule =
         !scene.throttles() && state != State::forcedOpen && state != State::disabled;
-    if (!view.controls || !view.controls->canChangeHeader || view.needs.still ||
-        view.needs.miniature || !usesRule || row.width < width)
+    if (!view.controls || !view.controls->canChangeHeader || !usesRule || row.width < width)
         return 0;
     using core::Trip;
     std::vector<FormField::Choice> choices{

@@ -215,7 +215,7 @@ double Scene::progress(std::size_t entry, MotionPhase Motion::*phase) const {
 }
 
 bool Scene::isNew(std::optional<std::size_t> entry) const {
-    return entry && log[*entry].action > earlierAction && !view.needs.still;
+    return entry && log[*entry].action > earlierAction;
 }
 
 std::uint32_t Scene::stride() const {

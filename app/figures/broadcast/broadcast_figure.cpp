@@ -60,7 +60,7 @@ Diagram groupDiagram(const Moment& moment, const ViewState& view) {
     return {world.broadcasts.empty() ? "Nothing has been broadcast yet."
                                      : "The first messages are in flight.",
             "A broadcast group of " + text::count(world.nodes.size(), "node") + '.',
-            {groupPanel(moment, view), queuesPanel(world, view), ordersPanel(world, view)}};
+            {groupPanel(moment, view), queuesPanel(world, view), ordersPanel(world)}};
 }
 
 Figure groupLegend(Size room) {
@@ -171,7 +171,6 @@ void addTo(FigureCatalog& catalog) {
     topic.stateFacts = {deliveredFact, queueFact, clockFact, priorityFact, proposalFact};
     topic.editor = givenEditor(groupGivens(), groupPanel, groupChoices);
     topic.editor.addLabel = "Add a node";
-    topic.drawsBlanks = true;
     catalog.add(std::move(topic));
 }
 

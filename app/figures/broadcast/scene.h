@@ -25,7 +25,7 @@ Phrase priorityText(const group::World& world, group::Priority priority, bool is
                     const char* suffix = "");
 
 Panel queuesPanel(const group::World& world, const ViewState& view);
-Panel ordersPanel(const group::World& world, const ViewState& view);
+Panel ordersPanel(const group::World& world);
 
 // What a lesson page keeps room for.
 struct Reserved {

@@ -98,7 +98,14 @@ Panel queuesPanel(const group::World& world, const ViewState& view) {
         log.chipWidth = std::max(log.chipWidth, StateValue{messageName(world, id)}.width());
         return QueueChip{messageName(world, id), ownerInk(id), look, detail};
     };
-    Table table{.isCard = true, .minWidth = view.needs.still ? 252.0 : 332.0, .hasNotes = true};
+    struct Room {
+        double width;
+        std::size_t delivered;
+        std::size_t queued;
+    };
+    // A frame has no later steps to keep room for, and cannot be pointed at for what it omits.
+    const Room room = view.needs.still ? Room{252, 8, 4} : Room{332, 3, 3};
+    Table table{.isCard = true, .minWidth = room.width, .hasNotes = true};
     for (const ServerId id : world.cluster.servers()) {
         const group::Node& node = world.at(id);
         const std::string& name = world.setup->name(id);
@@ -133,15 +140,14 @@ Panel queuesPanel(const group::World& world, const ViewState& view) {
     const auto widthFor = [&](std::size_t most, double chipWidth) {
         return ChipList::widthFor(std::min(slots, most), chipWidth);
     };
-    const double queueWidth = std::max(130.0, widthFor(view.needs.still ? 4 : 3, queueChip)) + 10;
-    table.columns = {
-        {"DELIVERED", 0, deliveredFact, std::max(68.0, widthFor(view.needs.still ? 8 : 3, logChip)),
-         widthFor(6, logChip)},
-        {"HOLD-BACK QUEUE", 0, queueFact, queueWidth}};
+    const double queueWidth = std::max(130.0, widthFor(room.queued, queueChip)) + 10;
+    table.columns = {{"DELIVERED", 0, deliveredFact,
+                      std::max(68.0, widthFor(room.delivered, logChip)), widthFor(6, logChip)},
+                     {"HOLD-BACK QUEUE", 0, queueFact, queueWidth}};
     return tablePanel("queues", std::move(table), view, PanelKind::essential);
 }
 
-Panel ordersPanel(const group::World& world, const ViewState& view) {
+Panel ordersPanel(const group::World& world) {
     const Setup& setup = *world.setup;
     const auto order = [&](const char* label, const char* fact, const char* meaning,
                            const std::optional<group::Misorder>& found) -> VerdictRow {
@@ -176,8 +182,7 @@ Panel ordersPanel(const group::World& world, const ViewState& view) {
                world.observed.fifo),
          order("Causal order", "causal", "So far, causes came first", world.observed.causal),
          order("Total order", "total", "So far, the orders match", world.observed.total), agreement,
-         blocked},
-        view);
+         blocked});
 }
 
 }  // namespace lockstep::figures::broadcast

@@ -53,7 +53,7 @@ Diagram byzantineDiagram(const Moment& moment, const ViewState& view) {
         return {"The client has not sent a request yet.",
                 "A client and " + text::count(world.replicas.size(), "PBFT replica") + '.',
                 std::move(panels)};
-    if (world.faults() == 2 && !view.needs.still) panels.push_back(treePanel(world, view));
+    if (world.faults() == 2) panels.push_back(treePanel(world, view));
     return {"The commander has not given an order yet.",
             "A commander and " + text::count(world.generals.size() - 1, "lieutenant") + '.',
             std::move(panels)};
@@ -155,7 +155,6 @@ void addTo(FigureCatalog& catalog) {
                         phaseFact,    preparesFact, commitsFact,  resultsFact};
     topic.editor = givenEditor(traitorGivens(), previewPanel, protocolChoices);
     topic.editor.addLabel = "Add a node";
-    topic.drawsBlanks = true;
     catalog.add(std::move(topic));
 }
 

@@ -122,8 +122,7 @@ Panel clusterPanel(const Moment& moment, const Extent& extent, const ViewState& 
     const std::size_t count = world.cluster.size();
     if (count == 3) cluster.positions = {{0.5, 0}, {0, 1}, {1, 1}};
     if (count <= 4)
-        cluster.span = {world.isPbft() || (view.needs.still && count == 3) ? 84.0 : 120.0,
-                        count == 3 ? 190.0 : 230.0};
+        cluster.span = {world.isPbft() || count == 3 ? 84.0 : 120.0, count == 3 ? 190.0 : 230.0};
     if (count > 4 && !world.isPbft()) cluster.span = {170, count == 5 ? 290.0 : 345.0};
     if (count == 5 && world.isPbft()) {
         cluster.positions = {{0.5, 0}, {1, 0.43}, {0.88, 1}, {0.12, 1}, {0, 0.43}};
@@ -132,18 +131,18 @@ Panel clusterPanel(const Moment& moment, const Extent& extent, const ViewState& 
     cluster.legend = tokenLegend(world);
     cluster.quorums = quorumsAt(moment);
     cluster.tallySlots = world.isPbft() ? world.replicas.size() : 0;
+    // In a frame, one side of a partition has no room for PBFT's idle links.
+    const bool isSplit = world.isPbft() && world.cluster.partitioned;
+    const bool dropsIdleLinks = isSplit && view.needs.still && !view.needs.blanks;
     for (const ServerId id : world.cluster.servers()) {
         CardGraph::Card& card = cluster.cards.emplace_back(nodeCard(world, id, width));
         card.isLit = card != nodeCard(step.before, id, width);
         for (const ServerId to : world.cluster.servers()) {
             if (to == id || (!world.isPbft() && to == bft::commander)) continue;
-            // In a frame, one side of a partition has no room for PBFT's idle links.
-            if (world.isPbft() && world.cluster.partitioned && view.needs.still &&
-                !view.needs.blanks && !isBusy(world, id, to) && !isBusy(step.before, id, to))
-                continue;
+            if (dropsIdleLinks && !isBusy(world, id, to) && !isBusy(step.before, id, to)) continue;
             CardGraph::Channel channel{id.index, to.index, {}, {}, saidOn(world, id, to)};
             if (world.traitors.contains(id)) channel.status = {"", traitorsFact, Ink::no};
-            channel.isFaint = count > 4 && !view.needs.blanks && !isBusy(world, id, to);
+            channel.isFaint = count > 4 && !isBusy(world, id, to);
             cluster.channels.push_back(std::move(channel));
         }
     }

@@ -146,8 +146,7 @@ Panel phasesPanel(const bft::World& world, std::size_t number, const ViewState& 
     double gutter = 0;
     for (const ServerId id : world.cluster.servers())
         gutter = std::max(gutter, textWidth(nodeText(world, id), size::label, Weight::bold) + 10);
-    bft::Certificate proposal = latestProposal(world, static_cast<std::uint32_t>(number));
-    if (view.needs.blanks) proposal.request = Symbol::none;
+    const bft::Certificate proposal = latestProposal(world, static_cast<std::uint32_t>(number));
     const Placement placement{Dock::center,
                               {gutter + 430, 44.0 + 26 * world.nodeCount()},
                               {gutter + 520, 44.0 + 40 * world.nodeCount()}};

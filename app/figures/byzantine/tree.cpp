@@ -156,7 +156,7 @@ private:
         const std::string said = ": " + fit(value.text, 0.6 * box.width);
         const double rest = box.width - inset - textWidth(said, size::small, Weight::semibold);
         value.text = fit(labelOf(path.back()), rest) + said;
-        addStateValue(mark, "value", value, {0, 0, box.width, box.height}, false, size::small);
+        addStateValue(mark, "value", value, {0, 0, box.width, box.height}, size::small);
     }
 
     // The part "slot" lets a question replace the box with a blank.
@@ -168,7 +168,7 @@ private:
         const Rect slot{0, 0, box.width, box.height};
         mark.add("slot", Box{slot, 4}, stroked(Ink::line, 1));
         value.text = elided(value.text, box.width - inset, size::label, Weight::semibold);
-        addStateValue(mark, "value", value, slot, false);
+        addStateValue(mark, "value", value, slot);
     }
 
     Figure& figure_;

@@ -9,7 +9,6 @@
 #include "figures/cap/imported.h"
 #include "figures/cap/scene.h"
 #include "figures/kit/add_button.h"
-#include "figures/kit/frozen_panel.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/legend.h"
@@ -37,12 +36,10 @@ Phrase describe(const core::World& world) {
            revealing("linearizable", verdict);
 }
 
-Panel modelsPanel(const core::World& world, double preferredWidth, bool isBlank = false) {
+Panel modelsPanel(const core::World& world, double preferredWidth) {
     return {"models",
             {{Dock::right, {160, 172}, {preferredWidth, 230}}},
-            [&world, isBlank](Figure& figure, const Rect& area) {
-                addModels(figure, world, area, isBlank);
-            },
+            drawWith(addModels, std::cref(world)),
             PanelKind::optional};
 }
 
@@ -111,12 +108,12 @@ Diagram capDiagram(const Moment& moment, const ViewState& state) {
 
     diagram.initialCaption.clear();
     for (Panel& panel : diagram.panels) {
-        if (isRecorded(world)) freezePanel(panel, state);
+        if (isRecorded(world)) panel.frame.onWorksheet = OnWorksheet::empty;
         if (panel.name == "history") {
             panel = historyFrame(moment, state.needs.blanks);
             hideWithNodes(panel, state, clientOf);
         }
-        if (panel.name == "models") panel.draw = modelsPanel(world, 0, state.needs.blanks).draw;
+        if (panel.name == "models") panel.frame.onWorksheet = OnWorksheet::withoutAnswers;
         // A history that the user drew is the subject, until the run continues it.
         const bool isGiven =
             isRecorded(world) || (world.history.size() > 1 && moment.after->messagesSent() == 0);
@@ -201,7 +198,6 @@ void addTo(FigureCatalog& catalog) {
                beginsWith(moment, core::CapVerb::initial) ||
                beginsWith(moment, core::CapVerb::nemesis);
     };
-    figures.drawsBlanks = true;
     figures.editor = editor();
     catalog.add(std::move(figures));
 }

@@ -128,7 +128,7 @@ Phrase briefProgress(const core::Client& client, std::uint32_t needed) {
                      "waiting");
 }
 
-NodeCard clientCard(const Step& step, const core::Client& client, bool marksStale) {
+NodeCard clientCard(const Step& step, const core::Client& client) {
     const core::World& world = step.after;
     NodeCard card{.isLit = step.before.client(client.self).asked != client.asked,
                   .role = {{world.cluster.up(client.self) ? step.label("client") : "down"}},
@@ -154,8 +154,7 @@ NodeCard clientCard(const Step& step, const core::Client& client, bool marksStal
     }
     if (const std::uint32_t last = world.history.lastOf(client.name); last != 0) {
         const core::Operation& one = world.history.at(last);
-        const bool hasFailed =
-            (!one.isWaiting() && one.outcome != core::Outcome::ok) || (marksStale && one.missed);
+        const bool hasFailed = (!one.isWaiting() && one.outcome != core::Outcome::ok) || one.missed;
         card.entries = {{resultOf(world, last),
                          answerFact,
                          hasFailed ? Ink::no : Ink::muted,
@@ -319,7 +318,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     }
     std::optional<Quorum> earlier;
     for (const core::Client& client : world.clients) {
-        cluster.cards.push_back(clientCard(step, client, view.needs.still));
+        cluster.cards.push_back(clientCard(step, client));
         cluster.graph.nodes[client.self.index].tier = 1;
         cluster.graph.nodes[client.self.index].isCounted = false;
         if (auto quorum = quorumOf(step, client)) cluster.quorums.push_back(std::move(*quorum));
@@ -366,7 +365,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     };
     cluster.legend = {
         {"cards",
-         notes.clocks && view.needs.abbreviations
+         notes.clocks
              ? "Cards show each replica's data and clock, and each client's last operation."
              : "Cards show each replica's data and each client's last operation."}};
     return cluster;

@@ -410,6 +410,7 @@ Panel historyFrame(const Moment& moment, bool isBlank) {
         "history", {placement}, [step, frame](Figure& figure, const Rect& area) {
             Lanes(figure, step, aboveNemesisLabels(step.after, area), frame).draw(!frame.isBlank);
         }};
+    panel.frame.onWorksheet = OnWorksheet::asDrawn;
     const auto addKey = [&](const char* id, const char* text, BarLook look) {
         panel.frame.legend.push_back({id, text, [look](Mark& mark) {
                                           addBarShape(mark, look, around({}, {18, 12}), "");

@@ -6,6 +6,7 @@
 
 #include "cap/store.h"
 #include "figures/cap/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/value_table.h"
 
 namespace lockstep::figures::cap {
@@ -62,7 +63,10 @@ void addModel(Figure& figure, const Entry& entry, const core::Kept& kept, const 
         addMark(figure, {"model", fact}, Role::note, Layer::nodes, chip.center(),
                 std::string(entry.title) + ": " + entry.meaning + revealing(fact, verdict));
     mark.tip = entry.meaning;
-    addChipShape(mark, is, around({}, {chip.width, chip.height}), entry.title, fact);
+    const Rect rect = around({}, {chip.width, chip.height});
+    addChipShape(mark, is, rect, entry.title, fact);
+    mark.isAnswer = true;
+    addBlanks(mark, [&](Mark& sheet) { addChipShape(sheet, std::nullopt, rect, entry.title); });
 }
 
 }  // namespace
@@ -81,8 +85,8 @@ void addChipShape(Mark& mark, std::optional<bool> kept, const Rect& rect, const 
                size::small, Weight::semibold, kept ? Ink::text : Ink::muted);
 }
 
-void addModels(Figure& figure, const core::World& world, const Rect& area, bool isBlank) {
-    const core::Kept kept = isBlank ? core::Kept() : judged(world);
+void addModels(Figure& figure, const core::World& world, const Rect& area) {
+    const core::Kept kept = judged(world);
     Mark& head = addMark(figure, "models", Role::decoration, area.corner());
     head.add(heading("title", "CONSISTENCY MODELS", {0, 9}));
     // The tree becomes a list if two chips do not fit side by side.

@@ -47,7 +47,7 @@ struct Bar {
 void addPoints(Figure& figure, const core::History& history, const std::vector<Bar>& bars,
                double edge, const Rect& area);
 
-void addModels(Figure& figure, const core::World& world, const Rect& area, bool isBlank);
+void addModels(Figure& figure, const core::World& world, const Rect& area);
 // The average latency, and the counts of timeouts, stale reads and discarded writes.
 void addCosts(Figure& figure, const core::World& world, const Rect& area);
 

@@ -217,7 +217,6 @@ void addTo(FigureCatalog& catalog) {
                         "SERVER.successors", "SERVER.start.N", "route"};
     topic.editor = chordEditor({chordDiagram<true>});
     topic.pace = 0.02;
-    topic.drawsBlanks = true;
     topic.followsClock = true;
     catalog.add(std::move(topic));
 }

@@ -59,7 +59,6 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
             row.tag = {"stale", "stale-fingers", Ink::no};
         table.rows.push_back(std::move(row));
     }
-    if (!view.needs.still) table.foldRepeats(12);
     table.id = {"fingers", name};
     table.corner = "i";
     table.tagWidth = 30;
@@ -69,15 +68,20 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
         {"Predecessor", {label(node.predecessor), predecessorFact}},
         {"Successors",
          {node.hasJoined() ? listOf(node.successors, " ", label) : "none", "SERVER.successors"}}};
-    Panel panel = tablePanel("fingers", table, view, PanelKind::optional);
-    if (view.needs.still && world.idBits() <= 7) panel.kind = PanelKind::essential;
+    PanelKind kind = PanelKind::optional;
+    if (!view.needs.still) {
+        table.foldRepeats(12);
+    } else if (world.idBits() <= 7) {
+        kind = PanelKind::essential;
+    }
+    Panel panel = tablePanel("fingers", table, view, kind);
     panel.draw = [=, draw = panel.draw, annotate = ring.annotate, item = table.id](
                      Figure& figure, const Rect& area) {
         if (findMark(figure, item.key())) return;
         annotate(figure, id.index, chords);
         draw(figure, area);
     };
-    if (!view.needs.blanks) panel.frame.legend = {{"finger", "finger", ringArrowIcon(shortcut)}};
+    panel.frame.legend = {{"finger", "finger", ringArrowIcon(shortcut)}};
     return panel;
 }
 
@@ -87,7 +91,7 @@ std::string rowName(const dht::World& world, ServerId id, const ViewState& view)
 }
 
 Panel allFingersPanel(const dht::World& world, const ViewState& view) {
-    Table table{view.needs.blanks ? "FINGER TABLES" : "FINGERS (STALE ONES MARKED)"};
+    Table table{"FINGERS (STALE ONES MARKED)"};
     table.minCellWidth = 36;
     for (std::uint32_t i = 0; i < world.idBits(); ++i)
         table.columns.push_back({'+' + idText(1U << i)});

@@ -33,9 +33,9 @@ Panel stillEvents(const std::string& name, const Moment& moment, const ViewState
     sequence.earlierEvents = world.eventCount - skipped - sequence.events.size();
     editSequence(sequence, view.edits.get());
     Panel panel = stillSequencePanel(name, std::move(sequence));
-    if (view.needs.blanks) panel.draw = withoutFacts(std::move(panel.draw));
     for (LegendItem& item : clockLegend(world, clocks))
         panel.frame.legend.push_back(std::move(item));
+    panel.frame.worksheetLegend = panel.frame.legend;
     return panel;
 }
 
@@ -155,7 +155,6 @@ void addTo(FigureCatalog& catalog) {
                  .isImported = isImportedLog,
                  .stateFacts = {"lamport.EVENT", "vector.EVENT", "hybrid.EVENT", "SERVER.clock"},
                  .editor = clocksEditor(),
-                 .drawsBlanks = true,
                  .followsClock = true});
 }
 

@@ -163,17 +163,17 @@ private:
             const Phrase value =
                 describe("lamport.EVENT", "Lamport", std::to_string(stamps.lamport));
             event.changesState = !view_.needs.blanks;
-            if (sequence.eventRadius >= 10 && !view_.needs.blanks)
+            if (sequence.eventRadius >= 10 && event.changesState)
                 event.state = {
                     {value, Ink::text, sequence.eventRadius > 13 ? size::heading : size::label}};
         }
         if (clocks_.vector) {
             const std::size_t count = stamps.vector.size();
+            const bool isFrame = view_.needs.still;
             const Phrase value =
-                describe("vector.EVENT", "vector",
-                         vectorText(stamps.vector, view_.needs.still ? ", " : " "));
+                describe("vector.EVENT", "vector", vectorText(stamps.vector, isFrame ? ", " : " "));
             if (hasLabels_ &&
-                (view_.needs.still ? count <= maxFrameVector : value.text.size() <= maxLabelLength))
+                (isFrame ? count <= maxFrameVector : value.text.size() <= maxLabelLength))
                 event.labels.push_back(
                     answer(value, Ink::request, textSize_, 4 + 15.5 * static_cast<double>(count)));
         }
@@ -280,7 +280,7 @@ private:
     void addPastIncidents(const Moment& moment, Step lookBack) {
         std::set<MessageId> held;
         const auto add = [&](const Event& event, Step, const World& before, const World& after) {
-            if (event.kind == &model::events.held && !view_.needs.still) {
+            if (event.kind == &model::events.held) {
                 for (const model::Process& process : after.processes)
                     if (!process.held.empty()) held.insert(process.held.back().message);
             }

@@ -78,7 +78,7 @@ Panel systemPanel(const Moment& moment, const DesignSizes& sizes, const ViewStat
              plan->minimum(detail),
              {std::max(preferred.width, roomy.width), std::max(preferred.height, roomy.height)}});
     }
-    if (view.needs.still && !view.needs.blanks) panel.frame.legend = frameLegend(world);
+    panel.frame.legend = frameLegend(world);
     return panel;
 }
 
@@ -93,8 +93,6 @@ Diagram designDiagram(const Moment& moment, const ViewState& view) {
     const Panel chart = goodputPanel(moment, sizes, view);
     const std::optional<Panel> decision = decisionPanel(moment, view);
     diagram.panels.push_back(decision ? withChartBeside(*decision, chart, view.selected) : chart);
-    for (Panel& panel : diagram.panels)
-        if (view.needs.blanks && panel.draw) panel.draw = withoutFacts(std::move(panel.draw));
     return diagram;
 }
 
@@ -164,7 +162,6 @@ void addTo(FigureCatalog& catalog) {
                     .hint = "Click a part or an arrow to change it, or click + to insert a part.",
                     .problems = findDeadEnds,
                     .capture = captureServers},
-         .drawsBlanks = true,
          .timeStep = timeStep,
          .followsClock = true});
 }

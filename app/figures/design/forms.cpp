@@ -9,6 +9,7 @@
 #include "design/topic.h"
 #include "figures/design/edits.h"
 #include "figures/design/setting_forms.h"
+#include "figures/kit/answers.h"
 #include "kernel/parts.h"
 
 namespace lockstep::figures::design {

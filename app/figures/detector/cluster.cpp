@@ -5,6 +5,7 @@
 
 #include "drawing/bounds.h"
 #include "figures/detector/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/still_panel.h"
 
 namespace lockstep::figures::detector {
@@ -224,8 +225,7 @@ ServerNotes verdictNotes(const Step& step, ServerId id) {
             .description = step.label(id) + revealing(note.reveals, " is " + note.text) + '.'};
 }
 
-void addMember(Figure& figure, const Step& step, NodeGraph::Node& node, const ServerNotes& notes,
-               bool isBlank) {
+void addMember(Figure& figure, const Step& step, NodeGraph::Node& node, const ServerNotes& notes) {
     const World& world = step.after;
     addServer(figure, step, node.server, node.center,
               node.radius - (world.isHeartbeat() ? 0 : timerGap));
@@ -233,11 +233,11 @@ void addMember(Figure& figure, const Step& step, NodeGraph::Node& node, const Se
         node.plate = {};
         return;
     }
-    addServerNotes(figure, notes, node.name, moved(node.plate, node.center), isBlank);
+    addServerNotes(figure, notes, node.name, moved(node.plate, node.center));
     // Messages keep clear only of the notes that are there.
     node.plate =
         notes.lines.empty() ? Rect{} : moved(boundsOf(figure.marks.back()), node.center * -1);
-    if (notes.timer && !notes.title.empty() && !isBlank)
+    if (notes.timer && !notes.title.empty())
         addTimerRing(addMark(figure, "countdown", Role::decoration, Layer::nodes, node.center),
                      "left", {}, node.radius, *notes.timer, Ink::accent);
 }
@@ -246,11 +246,10 @@ void drawCluster(Figure& figure, const Moment& moment, const ViewState& view, co
     const Step step(moment);
     const World& world = step.after;
     NodeGraph graph = arranged(world, area, view.needs.still);
-    graph.isBlank = view.needs.blanks;
     // A frame without a detector's card has the verdicts beside the senders.
     const auto isCard = [](const std::string& name) { return name == "timeout" || name == "phi"; };
     const bool needsVerdicts =
-        view.needs.still && world.cluster.up(core::watcher) &&
+        graph.isFrame && world.cluster.up(core::watcher) &&
         std::none_of(view.framePanels.begin(), view.framePanels.end(), isCard);
     if (world.isHeartbeat())
         Rows(world, area)
@@ -274,8 +273,7 @@ void drawCluster(Figure& figure, const Moment& moment, const ViewState& view, co
             addMember(figure, step, node,
                       isSender && needsVerdicts
                           ? verdictNotes(step, node.server)
-                          : notesOn(step, node.server, graph.nodes.size() > maxRoomyMembers),
-                      view.needs.blanks && (!world.isHeartbeat() || (isSender && needsVerdicts)));
+                          : notesOn(step, node.server, graph.nodes.size() > maxRoomyMembers));
         }
     });
 }
@@ -330,17 +328,23 @@ void addServer(Figure& figure, const Step& step, ServerId id, Point center, doub
 }
 
 void addServerNotes(Figure& figure, const ServerNotes& notes, const std::string& server,
-                    const Rect& area, bool isBlank) {
-    Mark& mark = addMark(figure, notes.id, Role::note, area.center(),
-                         isBlank ? Phrase(server) : notes.description);
+                    const Rect& area) {
+    Mark& mark = addMark(figure, notes.id, Role::note, area.center(), notes.description);
     mark.of = {"server", server};
     mark.lit = notes.isLit;
+    mark.isAnswer = !notes.isGiven;
     const Rect rect = around({}, {area.width, area.height});
-    if (notes.title.empty())
-        return isBlank ? addBlank(mark, "blank", grown(rect, -1)) : addPills(mark, notes, rect);
+    if (notes.title.empty()) {
+        if (mark.isAnswer) addAnswerBox(mark, "blank", grown(rect, -1));
+        return addPills(mark, notes, rect);
+    }
     mark.description = notes.title;
     addCard(mark, rect, notes.title);
-    addCardLines(mark, {notes.lines.data(), isBlank ? notes.givenLines : notes.lines.size()}, rect);
+    mark.blanks = mark.parts;
+    addBlanks(mark, [&](Mark& sheet) {
+        addCardLines(sheet, {notes.lines.data(), notes.givenLines}, rect);
+    });
+    addCardLines(mark, notes.lines, rect);
 }
 
 void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& message) {
@@ -357,11 +361,11 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     Placement place{Dock::center, {172, std::max(200.0, Rows::heightAt(world, 32))}, {236, 330}};
     if (world.isLease()) place = {Dock::center, {410, 350}, {440, 400}};
     if (world.isSwim()) place = {Dock::center, {400, count <= 4 ? 300.0 : 330.0}, {560, 350}};
-    if (view.needs.still && !world.isHeartbeat()) place.minimum.height = maxFrameHeight;
+    const bool isFrame = view.needs.still;
+    if (isFrame && !world.isHeartbeat()) place.minimum.height = maxFrameHeight;
     if (world.isSwim() && count > maxRoomyMembers) place.minimum = {680, 400};
-    place = grownToFit(place, view, [&](const Rect& area) {
-        return arranged(world, area, view.needs.still).scale;
-    });
+    place = grownToFit(place, view,
+                       [&](const Rect& area) { return arranged(world, area, isFrame).scale; });
     return {"cluster", {place}, [moment, view](Figure& figure, const Rect& area) {
                 drawCluster(figure, moment, view, area);
             }};

@@ -150,8 +150,7 @@ Panel generalsPanel(const Moment& moment, const ViewState& view) {
     const Size wide{ladderSize.width + cardGap + minCardWidth,
                     std::max(ladderSize.height + outcomeHeight, 2 * cardHeight + cardGap)};
     const bool canBeWide = view.needs.still && height > maxFrameHeight;
-    const auto draw = [=, isBlank = view.needs.blanks, edits = view.edits](Figure& figure,
-                                                                           const Rect& room) {
+    const auto draw = [=, edits = view.edits](Figure& figure, const Rect& room) {
         const bool isWide = canBeWide && room.width >= wide.width - 1;
         Rect area = around(
             room.center(),
@@ -163,8 +162,7 @@ Panel generalsPanel(const Moment& moment, const ViewState& view) {
         Rect half{area.x, area.y + ladderHeight, (area.width - cardGap) / 2, cardHeight};
         Rect beside{area.right() + cardGap, area.y, minCardWidth, cardHeight};
         for (const ServerId id : ServerSet::firstOf(core::generalCount)) {
-            addServerNotes(figure, notesOn(step, id), step.name(id), isWide ? beside : half,
-                           isBlank);
+            addServerNotes(figure, notesOn(step, id), step.name(id), isWide ? beside : half);
             if (isDecided) addDecision(figure, step, id, {half.center().x, outcomeY});
             half.x = area.right() - half.width;
             beside.y = beside.bottom() + cardGap;

@@ -346,15 +346,14 @@ ItemId monitorCardId(core::Detector detector) {
     return {"monitor", detector == core::Detector::phi ? "phi" : "timeout"};
 }
 
-Panel monitorPanel(const Moment& moment, core::Detector detector, const ViewState& view) {
+Panel monitorPanel(const Moment& moment, core::Detector detector) {
     const Step step(moment);
     const bool isPhi = detector == core::Detector::phi;
-    const Size preferred{view.needs.still ? 480.0 : 366.0,
-                         Rows::heightAt(step.after, step.after.cluster.size() > 5 ? 24 : 70)};
+    const Size preferred{366, Rows::heightAt(step.after, step.after.cluster.size() > 5 ? 24 : 70)};
     FrameParts frame{{heartLegend("received", "heartbeat received", filled(Ink::request))}};
-    if (!view.needs.blanks)
-        frame.legend.push_back(
-            heartLegend("missed", "heartbeat missed", stroked(Ink::no, 1.2, Dash::dashed)));
+    frame.worksheetLegend = frame.legend;
+    frame.legend.push_back(
+        heartLegend("missed", "heartbeat missed", stroked(Ink::no, 1.2, Dash::dashed)));
     return {
         isPhi ? "phi" : "timeout",
         {{Dock::right, {236, Rows::heightAt(step.after, 24)}, preferred}},

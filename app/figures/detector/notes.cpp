@@ -10,7 +10,7 @@ constexpr std::string_view beliefFact = "SERVER.sees.SERVER";
 
 ServerNotes heartbeatNotes(const Step& step, ServerId id) {
     const World& world = step.after;
-    ServerNotes notes{{"note", step.name(id)}};
+    ServerNotes notes{.id = {"note", step.name(id)}, .isGiven = true};
     const auto add = [&](const std::string& text, Ink ink) {
         notes.lines.push_back({text, ink, "SERVER.process"});
         notes.description = step.label(id) + revealing("SERVER.process", ": " + text) + '.';

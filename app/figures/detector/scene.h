@@ -30,12 +30,12 @@ struct ServerNotes {
     bool isLit = false;
     Phrase description = {};     // by default, the title and the lines
     std::size_t givenLines = 0;  // the first ones, which a worksheet keeps
+    bool isGiven = false;        // a worksheet has no blank for them
     Note placeholder = {};       // replaces the first pill while its fact is hidden
 };
 ServerNotes notesOn(const Step& step, ServerId id, bool isCrowded = false);
-// On a worksheet, the notes are blank.
 void addServerNotes(Figure& figure, const ServerNotes& notes, const std::string& server,
-                    const Rect& area, bool isBlank);
+                    const Rect& area);
 inline constexpr double notePitch = 19;
 
 // What a server knows about the others or about the lease, in a few words on each line.
@@ -50,7 +50,7 @@ void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& me
 
 Panel clusterPanel(const Moment& moment, const ViewState& view);
 Panel generalsPanel(const Moment& moment, const ViewState& view);
-Panel monitorPanel(const Moment& moment, core::Detector detector, const ViewState& view);
+Panel monitorPanel(const Moment& moment, core::Detector detector);
 ItemId monitorCardId(core::Detector detector);
 
 // One row for each monitored server. In areas of the same height, the graph's servers line up with

@@ -186,7 +186,7 @@ std::string countsText(const core::World& world, const core::State& state) {
     return vector(&core::Count::plus) + (onlyGrows ? "" : " − " + vector(&core::Count::minus));
 }
 
-CardGraph clusterOf(const Moment& moment, const ViewState& view) {
+CardGraph clusterOf(const Moment& moment) {
     const Step step(moment);
     const core::World& world = step.after;
     CardGraph cluster{
@@ -206,7 +206,7 @@ CardGraph clusterOf(const Moment& moment, const ViewState& view) {
     };
     for (const ServerId id : world.cluster.servers()) {
         cluster.cards.push_back(replicaCard(step, id));
-        if (!view.needs.still) noteLostWrite(cluster.cards.back(), step, id);
+        noteLostWrite(cluster.cards.back(), step, id);
     }
     cluster.tiers = {{104, 184, cardBodyHeight(1, 1), cardBodyHeight(1, 1) + 6}};
     if (hasItems(world)) cluster.tiers = {{112, 184, cardBodyHeight(2), cardBodyHeight(3)}};

@@ -4,7 +4,6 @@
 #include "eventual/spread.h"
 #include "figures/eventual/scene.h"
 #include "figures/kit/add_button.h"
-#include "figures/kit/frozen_panel.h"
 #include "figures/kit/legend.h"
 
 namespace lockstep::figures::eventual {
@@ -70,7 +69,7 @@ Diagram eventualDiagram(const Moment& moment, const ViewState& view) {
                       PanelKind::optional}},
                     core::isConverged(world) ? "converged" : "diverged"};
     if (world.cluster.size() <= mostCopies) {
-        insertCardGraph(diagram, 1, clusterOf(moment, view), moment, view);
+        insertCardGraph(diagram, 1, clusterOf(moment), moment, view);
         return diagram;
     }
     diagram.heading = fmt::format("{} of {}", world.reached, world.cluster.size());
@@ -81,10 +80,7 @@ Diagram eventualDiagram(const Moment& moment, const ViewState& view) {
                                                         {{Dock::bottom, {300, 84}, {300, 118}}},
                                                         drawWith(addWaves, std::cref(world)),
                                                         PanelKind::optional}});
-    if (!view.needs.still) return diagram;
-    for (Panel& panel : diagram.panels)
-        freezePanel(panel, view);
-    replaceCluster(diagram, fieldPanel(moment, view));
+    if (view.needs.still) replaceCluster(diagram, fieldPanel(moment, view));
     return diagram;
 }
 
@@ -155,8 +151,7 @@ void addTo(FigureCatalog& catalog) {
                  .measure = measureReplicas,
                  .emblem = emblem,
                  .stateFacts = {"SERVER.value", "SERVER.state", "SERVER.seen"},
-                 .editor = {.addLabel = "Add a replica"},
-                 .drawsBlanks = true});
+                 .editor = {.addLabel = "Add a replica"}});
 }
 
 }  // namespace lockstep::figures::eventual

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "eventual/links.h"
 #include "figures/eventual/scene.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/packet_traffic.h"
 #include "figures/kit/value_table.h"
 
@@ -47,12 +48,11 @@ public:
           step_(moment),
           world_(step_.after),
           graph_(graphOf(world_, area, 0)),
-          showsMessages_(!view.needs.still &&
-                         (!view.needs.spareRoom || world_.cluster.size() <= mostWithMessages)),
           labelsSquares_(view.needs.spareRoom) {
         graph_.isFrame = view.needs.still;
-        graph_.isBlank = view.needs.blanks;
-        if (!view.needs.still)
+        showsMessages_ =
+            !graph_.isFrame && (!labelsSquares_ || world_.cluster.size() <= mostWithMessages);
+        if (!graph_.isFrame)
             graph_.area = {area.x, area.y + headHeight, area.width, area.height - headHeight};
         graph_.countedNoun = "replica";
         graph_.linkKind = [](std::size_t, std::size_t) { return LinkKind::none; };
@@ -166,7 +166,7 @@ private:
 
     void addServer(ServerId id) {
         const bool up = world_.cluster.up(id);
-        const bool has = !graph_.isBlank && isReached(world_, id);
+        const bool has = isReached(world_, id);
         const std::uint32_t wave = world_.at(id).wave;
         const std::string& name = step_.name(id);
         const std::string label = step_.label(id);
@@ -189,9 +189,11 @@ private:
         const Paint fill = !has      ? Paint(Ink::panel)
                            : numbers ? Paint(Ink::request.soft())
                                      : shadeOf(wave);
-        mark.add("cell", shape,
-                 outlined(fill, has ? Ink::request : Ink::line, isNamed ? 1.6 : 1,
-                          up ? Dash::solid : Dash::dashed));
+        const auto addCell = [&](Mark& to, Paint paint, Ink ink) {
+            to.add("cell", shape,
+                   outlined(paint, ink, isNamed ? 1.6 : 1, up ? Dash::solid : Dash::dashed));
+        };
+        addCell(mark, fill, has ? Ink::request : Ink::line);
         const bool isLabeledSquare = labelsSquares_ && !isNamed && cell_ >= minLabeledSquare &&
                                      textWidth(label, size::small) < side;
         constexpr Point nameOffset{0, -7};
@@ -203,6 +205,10 @@ private:
         } else if (isLabeledSquare) {
             mark.label("name", label, nameOffset, size::small, Weight::regular, Ink::muted);
         }
+        mark.isAnswer = true;
+        addBlanks(mark, [&](Mark& sheet) { addCell(sheet, Ink::panel, Ink::line); });
+        if (mark.parts.size() > 1) mark.blanks.push_back(mark.parts.back());
+        if (up && isNamed) mark.blanks.back().style.fill = Ink::muted;
         if (up && has && numbers) {
             const std::string full = wave == 0 ? "source" : arrival;
             const bool fits = isNamed && textWidth(full, size::small) <= side - 8;
@@ -275,7 +281,7 @@ Panel fieldPanel(const Moment& moment, const ViewState& view) {
                 }};
     if (!view.needs.still) return panel;
     panel.placements = {{Dock::center, least, {1.3 * least.width, 1.3 * least.height}}};
-    panel.frame.legend = {{"squares", keyText(world, hasNumbers)}};
+    panel.frame.legend = panel.frame.worksheetLegend = {{"squares", keyText(world, hasNumbers)}};
     return panel;
 }
 

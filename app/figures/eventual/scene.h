@@ -32,7 +32,7 @@ inline bool isReached(const core::World& world, ServerId id) {
     return world.newest.number > 0 && world.stateOf(id).seen.contains(world.newest);
 }
 
-CardGraph clusterOf(const Moment& moment, const ViewState& view);
+CardGraph clusterOf(const Moment& moment);
 Panel fieldPanel(const Moment& moment, const ViewState& view);
 // A bar chart of how many servers each wave of the newest update reached.
 void addWaves(Figure& figure, const core::World& world, const Rect& area);

@@ -129,7 +129,7 @@ Panel metricPanel(std::string name, std::vector<MetricCard> cards, const Placeme
     ValueTable table;
     for (MetricCard& card : cards)
         table.rows.push_back({card.id, std::move(card.title), std::move(card.value)});
-    return valuesPanel(std::move(name), "", std::move(table), view, kind);
+    return valuesPanel(std::move(name), "", std::move(table), kind);
 }
 
 Mark& addListCard(Figure& figure, ItemId id, const std::string& title, const Rect& area,

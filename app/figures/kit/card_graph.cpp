@@ -8,7 +8,6 @@
 #include "base/stable_sort.h"
 #include "figures/kit/card_layout.h"
 #include "figures/kit/channel_traffic.h"
-#include "figures/kit/frozen_panel.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/widgets.h"
@@ -153,12 +152,10 @@ void removeHiddenCards(CardGraph& cluster, const Edits& edits) {
 class CardGraphPainter {
 public:
     CardGraphPainter(CardGraph cluster, const Moment& moment, ViewState view)
-        : cluster_(std::move(cluster)), moment_(moment), view_(std::move(view)) {
-        if (view_.needs.blanks) cluster_.quorums.clear();
-    }
+        : cluster_(std::move(cluster)), moment_(moment), view_(std::move(view)) {}
 
     void operator()(Figure& figure, const Rect& area) const {
-        CardLayout layout = layOutCards(cluster_, view_, area);
+        CardLayout layout = layOutCards(cluster_, area);
         NodeGraph& graph = layout.graph;
         const bool hasChannels = cluster_.tiers.empty();
         GraphTraffic traffic = view_.needs.blanks ? GraphTraffic() : cardTraffic();
@@ -175,10 +172,10 @@ public:
             for (std::size_t i = 0; i < graph.nodes.size(); ++i) {
                 const auto tier = static_cast<std::size_t>(graph.nodes[i].tier);
                 addNodeCard(figure, graph.nodes[i], cluster_.cards[i], layout.metrics.at(tier),
-                            names, view_);
+                            names);
             }
             addTallies(figure, layout);
-            if (cluster_.decorate && !view_.needs.blanks) cluster_.decorate(figure, graph);
+            if (cluster_.decorate) cluster_.decorate(figure, graph);
             if (!layout.inset.isEmpty()) cluster_.inset.draw(figure, graph, layout.inset);
             if (!hasChannels) return;
             addChannelTraffic(figure, graph, traffic, cluster_.queues,
@@ -193,8 +190,7 @@ private:
     static constexpr std::size_t manyChannels = 12;
 
     GraphTraffic cardTraffic() const {
-        GraphTraffic traffic =
-            (view_.needs.still ? trafficOf : liveTrafficOf)(moment_, cluster_.style);
+        GraphTraffic traffic = liveTrafficOf(moment_, cluster_.style);
         editTraffic(traffic, view_.edits.get());
         const auto& nodes = cluster_.graph.nodes;
         for (GraphMessage& message : traffic.messages) {
@@ -204,9 +200,6 @@ private:
                                                 nodes.begin());
             }
         }
-        // A server's message to itself stands for one from or to a client that has no card.
-        if (view_.needs.still && !cluster_.tiers.empty())
-            std::erase_if(traffic.messages, [](const auto& one) { return one.from == one.to; });
         return traffic;
     }
 
@@ -245,7 +238,7 @@ private:
             const bool isUsed = isBracket(a, b) && std::any_of(traffic.messages.begin(),
                                                                traffic.messages.end(), isOnLink);
             if (isUsed || graph.isCut(a, b) || graph.isCut(b, a)) return LinkKind::plain;
-            if (!showsLinks || (view_.needs.still && isBracket(a, b))) return LinkKind::none;
+            if (!showsLinks || (graph.isFrame && isBracket(a, b))) return LinkKind::none;
             return own ? own(a, b) : LinkKind::plain;
         };
         graph.decorateLink = [&graph, isBracket, own = graph.decorateLink](
@@ -340,7 +333,7 @@ private:
     void addChannel(Figure& figure, const NodeGraph& graph, const CardGraph::Channel& one) const {
         const NodeGraph::Node& from = graph.nodes[one.from];
         const NodeGraph::Node& to = graph.nodes[one.to];
-        const StateValue status = view_.needs.blanks ? StateValue() : one.status;
+        const StateValue& status = one.status;
         Mark& mark =
             addMark(figure, {"channel", from.name + '-' + to.name}, Role::decoration, Layer::links,
                     {}, "The channel from " + from.label + " to " + to.label);
@@ -367,8 +360,7 @@ private:
     // Past the middle, where opposite channels meet and diagonals cross.
     void addChannelNote(Figure& figure, const NodeGraph& graph,
                         const CardGraph::Channel& one) const {
-        if (one.note.text.empty() || view_.needs.blanks || !graph.groups.empty() ||
-            graph.isSeparated(one.from, one.to))
+        if (one.note.text.empty() || !graph.groups.empty() || graph.isSeparated(one.from, one.to))
             return;
         const NodeGraph::Node& from = graph.nodes[one.from];
         const NodeGraph::Node& to = graph.nodes[one.to];
@@ -387,7 +379,7 @@ private:
         // It moves aside, so that it touches only its own arrow.
         if (isTwoWay) mark.place.x -= 12 * unit(line.to - line.from).y;
         mark.tip = one.note.tip;
-        addStateValue(mark, "value", one.note, around({}, {one.note.width(), 17}), false);
+        addStateValue(mark, "value", one.note, around({}, {one.note.width(), 17}));
     }
 
     CardGraph cluster_;
@@ -413,19 +405,32 @@ void addChannelArrow(Mark& mark, const Flight& route, const StateValue& status) 
 
 Panel cardGraphPanel(CardGraph cluster, const Moment& moment, const ViewState& view) {
     if (view.edits) removeHiddenCards(cluster, *view.edits);
-    FrameParts frame;
-    if (!view.needs.blanks || !cluster.tiers.empty()) frame.legend = cluster.legend;
-    if (!view.needs.blanks) addQuorumLegend(frame.legend, cluster.quorums);
+    FrameParts frame{cluster.legend};
+    if (!cluster.tiers.empty()) frame.worksheetLegend = cluster.legend;
+    addQuorumLegend(frame.legend, cluster.quorums);
     const auto isDown = [](const NodeGraph::Node& node) { return !node.machine.up; };
-    if (std::any_of(cluster.graph.nodes.begin(), cluster.graph.nodes.end(), isDown))
-        frame.legend.push_back(
-            {"crashed", "crashed", [](Mark& mark) { addCrashBadge(mark, {}, 6); }});
-    const Placement placement = placementOfCards(cluster, view);
+    if (std::ranges::any_of(cluster.graph.nodes, isDown)) {
+        const LegendItem crashed{"crashed", "crashed",
+                                 [](Mark& mark) { addCrashBadge(mark, {}, 6); }};
+        frame.legend.push_back(crashed);
+        frame.worksheetLegend.push_back(crashed);
+    }
+    if (view.needs.still) fitToFrame(cluster, view.needs);
+    const Placement placement = placementOfCards(cluster);
     return {"cluster",
             {placement},
             CardGraphPainter(std::move(cluster), moment, view),
             PanelKind::essential,
             std::move(frame)};
+}
+
+void replaceCluster(Diagram& diagram, Panel cluster) {
+    for (Panel& panel : diagram.panels) {
+        if (panel.name == cluster.name) panel.name = "details";
+        panel.kind = PanelKind::extra;
+        panel.frame.onWorksheet = OnWorksheet::empty;
+    }
+    diagram.panels.insert(diagram.panels.begin(), std::move(cluster));
 }
 
 void insertCardGraph(Diagram& diagram, std::size_t position, CardGraph cluster,
@@ -436,8 +441,6 @@ void insertCardGraph(Diagram& diagram, std::size_t position, CardGraph cluster,
         return;
     }
     diagram.panels.insert(place, cardGraphPanel(cluster, moment, {}))->frame = {};
-    for (Panel& panel : diagram.panels)
-        freezePanel(panel, view);
     replaceCluster(diagram, cardGraphPanel(std::move(cluster), moment, view));
 }
 

@@ -27,8 +27,9 @@ struct CardGraph {
         double maxWidth = 150;
         double minBody = cardBodyHeight(1);
         double maxBody = minBody;
-        std::size_t columns = 0;  // the row is divided into at least this many
-        double footer = 0;        // kept free below the cards
+        std::size_t columns = 0;   // the row is divided into at least this many
+        double footer = 0;         // kept free below the cards
+        bool hasRoleLine = false;  // however wide the cards are
     };
     // An area between the last two cards of the top row, in the live diagram.
     struct Inset {
@@ -58,15 +59,20 @@ struct CardGraph {
     std::vector<Quorum> quorums = {};
     // Keeps room for tallies this large: beside each card of the bottom row, or in a ring's corner.
     std::size_t tallySlots = 0;
+    double minRowGap = 58;  // without a `placement`
     Inset inset = {};
-    // Adds what only this topic has, except on a worksheet. Each node's plate is its card.
+    // Adds what only this topic has, which is an answer. Each node's plate is its card.
     std::function<void(Figure&, const NodeGraph&)> decorate = {};
 };
 
 // The panel "cluster". Channels have ids such as "channel/A-B".
 Panel cardGraphPanel(CardGraph cluster, const Moment& moment, const ViewState& view);
-// Puts that panel among the others. A frame shows only the cluster at first, and offers the other
-// panels frozen, along with the live rendering as "details".
+// Makes this the diagram's only essential panel. An existing "cluster" becomes "details". The other
+// panels are answers as a whole.
+void replaceCluster(Diagram& diagram, Panel cluster);
+
+// Puts the panel "cluster" among the others. A frame shows only that at first, and offers the live
+// rendering as "details".
 void insertCardGraph(Diagram& diagram, std::size_t position, CardGraph cluster,
                      const Moment& moment, const ViewState& view);
 

@@ -9,7 +9,6 @@ namespace {
 constexpr double cardsMargin = 4;
 constexpr double cardGap = 8;
 constexpr double narrowCard = 92;  // its role goes below its name
-constexpr double stillRowGap = 58;
 constexpr double liveRowGap = 76;
 constexpr double briefRowGap = 36;
 constexpr double briefCardWidth = 36;
@@ -32,10 +31,9 @@ std::vector<Point> cardPositions(std::size_t count) {
 
 class CardPlacer {
 public:
-    CardPlacer(const CardGraph& cluster, const ViewState& view)
-        : cluster_(cluster), view_(view), layout_{cluster.graph}, graph_(layout_.graph) {
+    explicit CardPlacer(const CardGraph& cluster)
+        : cluster_(cluster), layout_{cluster.graph}, graph_(layout_.graph) {
         layout_.tallies.resize(graph_.nodes.size());
-        graph_.isFrame = view.needs.still;
         if (cluster.tiers.empty()) measureValues();
         for (std::size_t tier = 0; tier < cluster.tiers.size(); ++tier)
             measureBodies(tier);
@@ -52,38 +50,41 @@ public:
         graph_.area = {0, 0, 1e4, 1e4};
         for (const auto& group : divideArea(graph_, [](const auto&) { return 1.0; }))
             width += groupWidth(group) + partitionGap;
-        const Size least{std::max(width, 110.0), rowsHeight() + 4 * cardsMargin + stillRowGap};
-        const double saved = view_.needs.abbreviations ? stillRowGap - briefRowGap : 0;
-        return {Dock::center,
-                {least.width, least.height - saved},
-                {std::max(1.15 * least.width, 170.0), least.height + 16}};
+        const Size least{std::max(width, 110.0),
+                         rowsHeight() + 4 * cardsMargin + cluster_.minRowGap};
+        return {
+            Dock::center,
+            least,
+            {std::max(1.15 * least.width, 170.0), rowsHeight() + 4 * cardsMargin + liveRowGap - 2}};
     }
 
     Placement ringPlacement() const {
         const std::size_t count = cluster_.cards.size();
         const Size card = layout_.metrics[0].size;
         Size least{std::max(320.0, 2 * card.width + 100), card.height + 20};
-        if (view_.needs.still) least.width = 2 * card.width + 80;
+        if (graph_.isFrame) least.width = 2 * card.width + 80;
         if (!cluster_.tiers.empty()) least.height = card.height + 44;  // for a partition
         if (count > 2) least.height = 2 * card.height + (count == 3 ? 84 : 110);
         if (count > 4) least = {least.width + 70, 3 * card.height + 110};
         if (count > 5) least = {4.6 * card.width, least.height + 60};
         if (cluster_.span.height > 0)
             least = {2 * card.width + cluster_.span.width, cluster_.span.height};
-        // In a frame, a partition needs more room.
-        while (view_.needs.still && isCrowded(least))
-            least = {1.06 * least.width, 1.02 * least.height};
         const double growth = count > 4 ? 1.4 : 1.3;
-        const double height =
-            std::max(growth * least.height, view_.needs.still || count < 3 ? 0 : 300.0);
-        return {Dock::center, least, {growth * least.width, height}};
+        if (!graph_.isFrame)
+            return {Dock::center,
+                    least,
+                    {growth * least.width, std::max(growth * least.height, count < 3 ? 0 : 300.0)}};
+        // In a frame, a partition needs more room.
+        while (isCrowded(least))
+            least = {1.06 * least.width, 1.02 * least.height};
+        return {Dock::center, least, {growth * least.width, growth * least.height}};
     }
 
     bool hasRows() const { return graph_.shape == GraphShape::rows; }
 
 private:
     bool isCrowded(Size size) const {
-        const NodeGraph graph = layOutCards(cluster_, view_, {0, 0, size.width, size.height}).graph;
+        const NodeGraph graph = layOutCards(cluster_, {0, 0, size.width, size.height}).graph;
         for (std::size_t i = 1; i < graph.nodes.size(); ++i) {
             const NodeGraph::Node& node = graph.nodes[i];
             if (overlap(moved(node.plate, node.center),
@@ -115,40 +116,25 @@ private:
             metrics.headerHeight() + cardRowPitch * static_cast<double>(rows) + cardPadding};
     }
 
-    // The smallest cards of a tier. On a worksheet, their size does not depend on their contents.
+    // The smallest cards of a tier.
     void measureBodies(std::size_t tier) {
         const CardGraph::Tier& limits = cluster_.tiers[tier];
         CardMetrics& metrics = layout_.metrics.at(tier);
-        Size body{limits.minWidth, limits.minBody};
-        if (view_.needs.still)
-            body = {view_.needs.blanks ? 64 : std::min(limits.minWidth, 84.0), cardBodyHeight(1)};
-        if (view_.needs.abbreviations && !view_.needs.blanks)
-            body = {briefCardWidth, cardBodyHeight(0, 1)};
-        for (std::size_t i = 0; view_.needs.still && i < graph_.nodes.size(); ++i) {
-            if (static_cast<std::size_t>(graph_.nodes[i].tier) != tier) continue;
-            const double name = textWidth(graph_.nodes[i].label, size::label, Weight::bold);
-            body.width = std::max(body.width, std::min(maxCardName, name) + 12);
-            if (view_.needs.blanks) continue;
-            const Size own = stillBodySize(cluster_.cards[i]);
-            body = {std::max(body.width, own.width + 8), std::max(body.height, own.height)};
-            metrics.hasRoleLine = metrics.hasRoleLine || !cluster_.cards[i].role.reveals.empty();
-        }
-        metrics.size = {body.width, metrics.headerHeight() + body.height + 5};
+        metrics.hasRoleLine = limits.hasRoleLine;
+        metrics.size = {limits.minWidth, metrics.headerHeight() + limits.minBody + 5};
     }
 
-    // Live cards grow within their limits. A worksheet's blanks get what its solution's text needs.
+    // Cards grow within their limits.
     void resize(std::size_t tier, double width, double spareHeight) {
         const CardGraph::Tier& limits = cluster_.tiers[tier];
         CardMetrics& metrics = layout_.metrics.at(tier);
-        const double widest = view_.needs.blanks ? 138 : metrics.size.width + 6;
-        metrics.size.width = std::min(width, view_.needs.still ? widest : limits.maxWidth);
-        if (view_.needs.still && !view_.needs.blanks) return;
+        metrics.size.width = std::min(width, limits.maxWidth);
         metrics.size.height += std::clamp(spareHeight, 0.0, limits.maxBody - limits.minBody);
         bool hasRoles = false;
         for (std::size_t i = 0; i < graph_.nodes.size(); ++i)
             if (static_cast<std::size_t>(graph_.nodes[i].tier) == tier)
                 hasRoles = hasRoles || !cluster_.cards[i].role.wordings.empty();
-        if (view_.needs.still || !hasRoles || metrics.size.width >= narrowCard) return;
+        if (!hasRoles || metrics.size.width >= narrowCard) return;
         metrics.size.height -= metrics.headerHeight();
         metrics.hasRoleLine = true;
         metrics.size.height += metrics.headerHeight();
@@ -168,9 +154,7 @@ private:
             const double width = std::min(area.width, 640.0) * (isPair                     ? 0.36
                                                                 : graph_.nodes.size() <= 4 ? 0.3
                                                                                            : 0.2);
-            resize(0,
-                   view_.needs.still ? layout_.metrics[0].size.width
-                                     : std::max(width, cluster_.tiers[0].minWidth),
+            resize(0, std::max(width, cluster_.tiers[0].minWidth),
                    area.height * (isPair                     ? 0.6
                                   : graph_.nodes.size() <= 4 ? 0.25
                                                              : 0.16) -
@@ -187,8 +171,7 @@ private:
                                                               positions[i].y * centers.height});
         }
         separateGroups(graph_);
-        if (cluster_.tallySlots > 0 && !view_.needs.still)
-            layout_.tallies.assign(graph_.nodes.size(), freeCorner());
+        if (cluster_.tallySlots > 0) layout_.tallies.assign(graph_.nodes.size(), freeCorner());
     }
 
     // The largest tally in a top corner that touches no card or link.
@@ -228,25 +211,20 @@ private:
             std::max(rowOf(group, tier).size(), isWhole ? cluster_.tiers[tier].columns : 0));
     }
 
-    bool hasInset(std::size_t tier) const {
-        return tier == 0 && cluster_.inset.draw && !view_.needs.still;
-    }
+    bool hasInset(std::size_t tier) const { return tier == 0 && cluster_.inset.draw; }
 
     double groupWidth(const NodeGraph::Group& group) const {
         double width = 0;
         for (const std::size_t tier : {0U, 1U}) {
-            const double gap =
-                view_.needs.still && !view_.needs.abbreviations ? cardGap : cardGap / 2;
-            width = std::max(width,
-                             columnsIn(group, tier) * (layout_.metrics.at(tier).size.width + gap) +
-                                 (hasInset(tier) ? cluster_.inset.minimum.width : 0));
+            width = std::max(width, columnsIn(group, tier) *
+                                            (layout_.metrics.at(tier).size.width + cardGap / 2) +
+                                        (hasInset(tier) ? cluster_.inset.minimum.width : 0));
         }
         return width + (group.members.size() < graph_.nodes.size() ? 2 * cardsMargin : 0);
     }
 
     double topRowHeight() const {
-        return std::max(layout_.metrics[0].size.height,
-                        view_.needs.still ? 0 : cluster_.inset.minimum.height);
+        return std::max(layout_.metrics[0].size.height, cluster_.inset.minimum.height);
     }
     double rowsHeight() const {
         return topRowHeight() + layout_.metrics[1].size.height + cluster_.tiers[1].footer;
@@ -280,16 +258,16 @@ private:
             double cell = graph_.area.width;
             for (const NodeGraph::Group& group : groups)
                 if (!rowOf(group, tier).empty()) cell = std::min(cell, cellWidth(group, tier));
-            cell -= (cell > 70 || view_.needs.still) && !view_.needs.abbreviations ? cardGap
-                                                                                   : cardGap / 2;
-            const bool hasQuorums = cluster_.tallySlots > 0 && !view_.needs.still;
+            // A card never gets narrower than its minimum for the sake of the gap.
+            cell -= std::clamp(cell - cluster_.tiers[tier].minWidth, cardGap / 2,
+                               cell > 70 ? cardGap : cardGap / 2);
+            const bool hasQuorums = cluster_.tallySlots > 0;
             if (tier == 1 && hasQuorums)
                 tally =
                     std::min(tallySize(cluster_.tallySlots).width, cell - counterWidth - cardGap);
             if (tally < narrowestTally()) tally = 0;
             resize(tier, cell - (tally > 0 ? tally + cardGap : 0),
-                   0.6 * (area.height - rowsHeight() -
-                          (view_.needs.still ? stillRowGap : liveRowGap)));
+                   0.6 * (area.height - rowsHeight() - liveRowGap));
         }
         const double top = area.y + topRowHeight() - layout_.metrics[0].size.height / 2;
         const double bottom =
@@ -323,20 +301,75 @@ private:
     }
 
     const CardGraph& cluster_;
-    const ViewState& view_;
     CardLayout layout_;
     NodeGraph& graph_;
 };
 
-}  // namespace
-
-CardLayout layOutCards(const CardGraph& cluster, const ViewState& view, const Rect& area) {
-    return CardPlacer(cluster, view).place(area);
+// The smallest cards that have room for what those of a tier hold.
+CardGraph::Tier measureTier(CardGraph& cluster, std::size_t tier, Size least) {
+    CardGraph::Tier limits = cluster.tiers[tier];
+    std::vector<NodeCard*> cards;
+    for (std::size_t i = 0; i < cluster.cards.size(); ++i) {
+        const NodeGraph::Node& node = cluster.graph.nodes[i];
+        if (std::cmp_not_equal(node.tier, tier)) continue;
+        const double name = textWidth(node.label, size::label, Weight::bold);
+        const Size body = stillBodySize(*cards.emplace_back(&cluster.cards[i]));
+        least = {std::max({least.width, std::min(maxCardName, name) + 12, body.width + 8}),
+                 std::max(least.height, body.height)};
+        limits.hasRoleLine = limits.hasRoleLine || !cards.back()->role.reveals.empty();
+    }
+    for (NodeCard* card : cards)
+        if (!limits.hasRoleLine) card->role = {};
+    limits.minWidth = least.width;
+    limits.maxWidth = least.width + 6;
+    limits.minBody = limits.maxBody = least.height;
+    return limits;
 }
 
-Placement placementOfCards(const CardGraph& cluster, const ViewState& view) {
-    if (cluster.placement && !view.needs.still) return *cluster.placement;
-    CardPlacer placer(cluster, view);
+// Even the size of a card would be a hint, so the blanks get whatever room there is.
+void emptyCards(CardGraph& cluster) {
+    constexpr double minBlankWidth = 64;
+    constexpr double maxBlankWidth = 138;
+    cluster.quorums.clear();
+    cluster.decorate = {};
+    for (CardGraph::Channel& channel : cluster.channels)
+        channel = {channel.from, channel.to};
+    for (NodeCard& card : cluster.cards)
+        card = {.headline = card.headline, .rows = card.rows};
+    for (std::size_t tier = 0; tier < cluster.tiers.size(); ++tier) {
+        CardGraph::Tier& limits = cluster.tiers[tier];
+        const double growth = limits.maxBody - limits.minBody;
+        limits = measureTier(cluster, tier, {minBlankWidth, cardBodyHeight(1)});
+        limits.maxWidth = maxBlankWidth;
+        limits.maxBody += growth;
+    }
+}
+
+}  // namespace
+
+void fitToFrame(CardGraph& cluster, const Needs& needs) {
+    constexpr double maxLeastWidth = 84;
+    cluster.graph.isFrame = true;
+    cluster.placement.reset();
+    cluster.tallySlots = 0;
+    cluster.inset = {};
+    const bool isBrief = needs.abbreviations;
+    if (isBrief) cluster.minRowGap = briefRowGap;
+    if (needs.blanks) return emptyCards(cluster);
+    for (std::size_t tier = 0; tier < cluster.tiers.size(); ++tier) {
+        const Size usual{std::min(cluster.tiers[tier].minWidth, maxLeastWidth), cardBodyHeight(1)};
+        cluster.tiers[tier] = measureTier(
+            cluster, tier, isBrief ? Size{briefCardWidth, cardBodyHeight(0, 1)} : usual);
+    }
+}
+
+CardLayout layOutCards(const CardGraph& cluster, const Rect& area) {
+    return CardPlacer(cluster).place(area);
+}
+
+Placement placementOfCards(const CardGraph& cluster) {
+    if (cluster.placement) return *cluster.placement;
+    CardPlacer placer(cluster);
     return placer.hasRows() ? placer.rowsPlacement() : placer.ringPlacement();
 }
 

@@ -15,7 +15,10 @@ struct CardLayout {
     Rect inset = {};
 };
 
-CardLayout layOutCards(const CardGraph& cluster, const ViewState& view, const Rect& area);
-Placement placementOfCards(const CardGraph& cluster, const ViewState& view);
+// Replaces the limits that keep live cards still with the sizes that these cards need.
+void fitToFrame(CardGraph& cluster, const Needs& needs);
+
+CardLayout layOutCards(const CardGraph& cluster, const Rect& area);
+Placement placementOfCards(const CardGraph& cluster);
 
 }  // namespace lockstep::figures

@@ -101,18 +101,6 @@ void addTimerRing(Mark& mark, const std::string& key, Point center, double radiu
     mark.add(key, Arc{center, radius}, stroked(ink, 3)).countdown = countdown;
 }
 
-void removeMotion(Mark& mark) {
-    std::erase_if(mark.parts, [](const Part& part) {
-        return part.key == "halo" || part.countdown || part.role == PartRole::timerDial;
-    });
-    for (Part& part : mark.parts) {
-        if (part.style.fill.ink != Ink::lit) continue;
-        part.style.fill = Ink::panel;
-        if (part.style.stroke.ink == Ink::candidate) part.style.stroke = Ink::line;
-    }
-    mark.lit = false;
-}
-
 void concealState(Mark& mark, std::string_view fact) {
     Part neutral =
         part("neutral", mark.get("body").shape, outlined(Ink::follower.soft(), Ink::follower, 2));

@@ -52,11 +52,8 @@ void addCard(Mark& mark, const Rect& rect, const Phrase& title = {}, bool isLit 
 // The id, or its child if another panel has already drawn that item.
 ItemId unusedId(const Figure& figure, const ItemId& id, std::string_view child);
 
-// An empty box on a worksheet.
+// An empty box to write in. See answers.h for one that only a worksheet has.
 void addBlank(Mark& mark, const std::string& key, const Rect& rect);
-
-// For still figures: removes the timers and the glow of the last step.
-void removeMotion(Mark& mark);
 
 // A ring that runs out as the timer does.
 void addTimerRing(Mark& mark, const std::string& key, Point center, double radius,

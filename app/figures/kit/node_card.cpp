@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 
@@ -40,12 +41,10 @@ Phrase wordingFor(const CardItem& item, double width) {
 
 class NodeCardPainter {
 public:
-    NodeCardPainter(const NodeGraph::Node& node, const NodeCard& card, const CardMetrics& metrics,
-                    const ViewState& view)
+    NodeCardPainter(const NodeGraph::Node& node, const NodeCard& card, const CardMetrics& metrics)
         : node_(node),
           card_(card),
           metrics_(metrics),
-          view_(view),
           rect_(around({}, metrics.size)),
           mark_(markAt({"server", node.name}, Role::node, Layer::nodes, node.center,
                        node.label + (node.machine.up ? "" : " (down)"))) {}
@@ -56,12 +55,14 @@ public:
         const double top = addRows();
         const double margin = rect_.width > 70 ? 4 : rect_.width > 52 ? 2.5 : 1;
         const Rect body{rect_.x + margin, top, rect_.width - 2 * margin, rect_.bottom() - 3 - top};
-        if (body.height >= cardNotePitch)
-            view_.needs.blanks ? addBlank(mark_, "blank", body) : addBody(body);
+        if (body.height >= cardNotePitch) {
+            addAnswerBox(mark_, "blank", body);
+            addBody(body);
+        }
         const Point corner{rect_.right() - 3, rect_.y + 2};
         if (!node_.machine.up) addCrashBadge(mark_, corner, 7);
-        if (card_.isLeader && !view_.needs.blanks) addCardStar(mark_, corner, card_.role.reveals);
-        if (card_.timer && !view_.needs.still) {
+        if (card_.isLeader) addCardStar(mark_, corner, card_.role.reveals);
+        if (card_.timer) {
             mark_.add("timeout-face", Circle{corner, 6}, filled(Ink::panel)).role =
                 PartRole::timerDial;
             addTimerRing(mark_, "timeout", corner, 6, *card_.timer, Ink::candidate);
@@ -69,7 +70,6 @@ public:
         figure.marks.push_back(std::move(mark_));
         for (Mark& item : items_) {
             item.of = {"server", node_.name};
-            if (view_.needs.still) removeMotion(item);
             figure.marks.push_back(std::move(item));
         }
     }
@@ -77,13 +77,13 @@ public:
 private:
     void addOutline() {
         const bool isUp = node_.machine.up;
-        mark_.lit = card_.isLit && !view_.needs.still;
-        const Ink ink = view_.needs.blanks ? Ink::follower : card_.ink;
-        Part& body = addNodeBody(mark_, metrics_.size, {.ink = ink, .isDown = !isUp, .width = 1.5});
+        mark_.lit = card_.isLit;
+        Part& body =
+            addNodeBody(mark_, metrics_.size, {.ink = card_.ink, .isDown = !isUp, .width = 1.5});
         body.shape = Box{rect_, 9};
         if (!isUp) return;
         body.style.fill = Ink::panel;
-        if (card_.status.ink && !view_.needs.blanks)
+        if (card_.status.ink)
             mark_.add("status", Box{rect_, 9}, stroked(card_.status.ink, 2.6)).reveals =
                 card_.status.reveals;
         if (!card_.headline.alert.empty())
@@ -94,10 +94,8 @@ private:
     // A long name shrinks, then takes the role's place, and is shortened only as a last resort.
     void addHeader(const Names& names) {
         const bool hasValues = metrics_.valueWidth > 0;
-        const bool hasRole = !view_.needs.blanks && (!view_.needs.still || metrics_.hasRoleLine) &&
-                             !card_.role.wordings.empty();
-        const bool isCentered =
-            !hasValues && (metrics_.hasRoleLine || view_.needs.still || !hasRole);
+        const bool hasRole = !card_.role.wordings.empty();
+        const bool isCentered = !hasValues && (metrics_.hasRoleLine || !hasRole);
         const double room = hasValues ? maxCardName : rect_.width - (isCentered ? 8 : 16);
         const double nameSize =
             hasValues
@@ -132,7 +130,7 @@ private:
         const double left = rect_.x + cardPadding + 1;
         Rect cell{rect_.right() - cardPadding - metrics_.valueWidth, rect_.y + 5,
                   metrics_.valueWidth, cardRowPitch - 2};
-        addStateValue(mark_, "headline", card_.headline, cell, view_.needs.blanks);
+        addStateValue(mark_, "headline", card_.headline, cell);
         cell.y = rect_.y + metrics_.headerHeight();
         mark_.add("rule", segment({left, cell.y - 1}, {cell.right(), cell.y - 1}),
                   stroked(Ink::line, 1));
@@ -147,12 +145,11 @@ private:
             const NodeCard::Row& row = card_.rows[i];
             const std::string key = "row" + std::to_string(i);
             const Phrase label = StateValue{row.label, row.labelReveals}.phrase();
-            if (!view_.needs.blanks || row.labelReveals.empty())
-                addMuted(mark_, key + "-label", label, {left, cell.center().y}, Anchor::start);
-            addStateValue(mark_, key, row.value, cell, view_.needs.blanks);
+            addMuted(mark_, key + "-label", label, {left, cell.center().y}, Anchor::start)
+                .isAnswer = !row.labelReveals.empty();
+            addStateValue(mark_, key, row.value, cell);
             describe(label + ": " + row.value.phrase());
         }
-        if (view_.needs.blanks) return cell.y;
         mark_.description += details + '.';
         if (!card_.description.empty()) mark_.description = card_.description;
         mark_.tip = card_.tip;
@@ -194,7 +191,7 @@ private:
         const auto spare = static_cast<std::size_t>(std::max(
             0.0, (area.height - (card_.entries.empty() ? 0 : entryPitch - 2)) / cardNotePitch));
         // Only a tall card has lines to spare for wrapping.
-        const bool wraps = card_.listing == Listing::rows && !view_.needs.still && spare >= 3;
+        const bool wraps = card_.listing == Listing::rows && spare >= 3;
         Phrase text = firstThatFits(note.wordings, (wraps ? 1.5 : 1) * area.width, size::small,
                                     Weight::semibold);
         if (text.empty() && wraps) text = note.wordings.back();
@@ -217,7 +214,7 @@ private:
         CardItem entry = card_.entries[index];
         if (entry.reveals.empty()) entry.reveals = card_.entriesFact;
         // A body that is an item lights up as a whole.
-        entry.isLit = entry.isLit && !view_.needs.still && card_.bodyId.empty();
+        entry.isLit = entry.isLit && card_.bodyId.empty();
         const bool isItem = !entry.id.empty();
         addCardEntry(markFor(entry, owner, Role::entry, rect.center()),
                      isItem ? "text" : "entry" + std::to_string(index), entry,
@@ -247,7 +244,7 @@ private:
         const auto lines =
             static_cast<double>(std::max<std::size_t>(1, std::min(total, shown + 1)));
         const double pitch = std::min(26.0, area.height / lines);
-        const double height = std::min(pitch - 2, view_.needs.still ? 18.0 : 21.0);
+        const double height = std::min(pitch - 2, entryPitch);
         Point center{0, card_.listing == Listing::rows ? area.y + pitch / 2
                                                        : area.center().y - pitch * (lines - 1) / 2};
         for (std::size_t i = 0; i < shown; ++i, center.y += pitch)
@@ -279,7 +276,6 @@ private:
     const NodeGraph::Node& node_;
     const NodeCard& card_;
     const CardMetrics& metrics_;
-    const ViewState& view_;
     Rect rect_;  // relative to the node's center
     Mark mark_;
     std::vector<Mark> items_;
@@ -314,8 +310,8 @@ Size stillBodySize(const NodeCard& card) {
 }
 
 void addNodeCard(Figure& figure, const NodeGraph::Node& node, const NodeCard& card,
-                 const CardMetrics& metrics, const Names& names, const ViewState& view) {
-    NodeCardPainter(node, card, metrics, view).draw(figure, names);
+                 const CardMetrics& metrics, const Names& names) {
+    NodeCardPainter(node, card, metrics).draw(figure, names);
 }
 
 void addCardEntry(Mark& mark, const std::string& key, const CardItem& item, const Rect& rect,

@@ -78,7 +78,7 @@ double cardBodyHeight(std::size_t entries, std::size_t notes = 0);
 Size stillBodySize(const NodeCard& card);
 
 void addNodeCard(Figure& figure, const NodeGraph::Node& node, const NodeCard& card,
-                 const CardMetrics& metrics, const Names& names, const ViewState& view);
+                 const CardMetrics& metrics, const Names& names);
 // An entry's parts are `key` for its text, and `key`-box.
 void addCardEntry(Mark& mark, const std::string& key, const CardItem& item, const Rect& rect,
                   NodeCard::Listing listing);

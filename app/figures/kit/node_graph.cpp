@@ -11,6 +11,7 @@
 #include "base/stable_sort.h"
 #include "drawing/bounds.h"
 #include "drawing/transform.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/partition_line.h"
@@ -77,8 +78,7 @@ public:
         const std::size_t firstArrow = figure_.marks.size();
         for (std::size_t i = firstDivider; i < firstArrow; ++i)
             withDividers.rects.push_back(boundsOf(figure_.marks[i]));
-        if (!graph_.isBlank)
-            addGraphArrows(figure_, graph_, std::move(traffic), std::move(withDividers));
+        addArrows(std::move(traffic), std::move(withDividers));
         if (graph_.groups.size() < 2) return;
         // A frame is small, so the partition's name gives way to everything else.
         for (std::size_t i = firstArrow; i < figure_.marks.size(); ++i)
@@ -87,6 +87,11 @@ public:
     }
 
 private:
+    void addArrows(GraphTraffic traffic, KeepClear clear) {
+        const Answers answers(figure_.marks);
+        addGraphArrows(figure_, graph_, std::move(traffic), std::move(clear));
+    }
+
     void keepClearOf(const Mark& mark) {
         if (mark.layer <= Layer::links) return;
         if (mark.role == Role::node && graph_.hasCornerBadges)
@@ -224,7 +229,7 @@ private:
     void addArrowsAndBorders(GraphTraffic traffic, const std::vector<Polyline>& borders) {
         addSides();
         const std::size_t firstArrow = figure_.marks.size();
-        if (!graph_.isBlank) addGraphArrows(figure_, graph_, std::move(traffic), clear_);
+        addArrows(std::move(traffic), clear_);
         for (std::size_t i = firstArrow; i < figure_.marks.size(); ++i)
             keepClearOf(figure_.marks[i]);
         addPartitionLine(figure_, borders);

@@ -57,10 +57,9 @@ struct NodeGraph {
     bool hidesIdleLinks = false;
     std::vector<ItemId> pointed = {};
     // See Needs. A frame has an arrow for each message, and only the links that are cut or that
-    // `linkKind` asks for. A blank frame has no messages or labels. Set `isFrame` before the
-    // layout: a frame puts each partition group in a box, and a live graph never moves a node.
+    // `linkKind` asks for. Set it before the layout: a frame puts each partition group in a box,
+    // and a live graph never moves a node.
     bool isFrame = false;
-    bool isBlank = false;
 
     // Set by the layout. If the nodes do not fit, it enlarges `area`, and drawGraph() scales the
     // result back down.

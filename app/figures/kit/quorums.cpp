@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 
 namespace lockstep::figures {
@@ -44,7 +45,7 @@ void addQuorumOutline(Figure& figure, const Quorums& quorums, bool isFirst, cons
                textSize, Weight::semibold, ink);
 }
 
-void addQuorums(Figure& figure, const Quorums& quorums, const Rect& row, bool isBlank) {
+void addQuorums(Figure& figure, const Quorums& quorums, const Rect& row) {
     const double pitch = row.width / static_cast<double>(quorums.members.size());
     std::vector<std::string> labels;
     for (const Quorums::Member& member : quorums.members)
@@ -53,7 +54,7 @@ void addQuorums(Figure& figure, const Quorums& quorums, const Rect& row, bool is
     GraphNode node{{row.x + pitch / 2, row.center().y}, row.height / 2, {}};
     for (int region = 0; region < 4; ++region) {
         for (const Quorums::Member& member : quorums.members) {
-            if ((isBlank ? 0 : regionOf(member)) != region) continue;
+            if (regionOf(member) != region) continue;
             node.name = names.shortened(member.label, row.height - 7.1, size::small, Weight::bold);
             Mark& mark = addNode(
                 figure, unusedId(figure, {"server", member.name}, "quorums"), node,
@@ -63,10 +64,11 @@ void addQuorums(Figure& figure, const Quorums& quorums, const Rect& row, bool is
             if (region != 1) continue;
             Part shared = part("shared", Circle{{}, node.radius}, outlined(Ink::lit, Ink::text, 3));
             shared.reveals = quorums.reveals;
+            shared.role = PartRole::emphasis;
             mark.parts.insert(mark.parts.begin() + 1, std::move(shared));
         }
     }
-    if (isBlank) return;
+    const Answers answers(figure.marks);
     addQuorumOutline(figure, quorums, true, row);
     addQuorumOutline(figure, quorums, false, row);
 }
@@ -75,6 +77,9 @@ void addQuorums(Figure& figure, const Quorums& quorums, const Rect& row, bool is
 
 Panel quorumsPanel(Quorums quorums, const ViewState& view) {
     constexpr double minTitleWidth = 170;  // without a server's name
+    // The order of the servers would give the sets away.
+    for (Quorums::Member& member : quorums.members)
+        if (view.needs.blanks) member.isInFirst = member.isInSecond = false;
     double diameter = 30;
     bool intersect = false;
     for (const Quorums::Member& member : quorums.members) {
@@ -87,16 +92,14 @@ Panel quorumsPanel(Quorums quorums, const ViewState& view) {
                        diameter + 2 * quorumMargin};
     const Size preferred{minimum.width + 24 * count, minimum.height + 14};
     Panel panel{"quorums", {{Dock::center, minimum, preferred}}, {}, PanelKind::extra};
-    panel.draw = [sets = std::move(quorums), preferred, count, isBlank = view.needs.blanks](
-                     Figure& figure, const Rect& area) {
+    panel.draw = [sets = std::move(quorums), preferred, count](Figure& figure, const Rect& area) {
         const double width = std::min(area.width, preferred.width);
         const double height = std::min(area.height, preferred.height) - 2 * quorumMargin;
         addQuorums(figure, sets,
-                   around(area.center(), {width, std::min(height, width / count - 12)}), isBlank);
+                   around(area.center(), {width, std::min(height, width / count - 12)}));
     };
-    if (view.needs.blanks) {
-        panel.frame.legend = {{"circle-quorums", "Circle the two quorums."}};
-    } else if (intersect) {
+    panel.frame.worksheetLegend = {{"circle-quorums", "Circle the two quorums."}};
+    if (intersect) {
         panel.frame.legend = {
             {"intersection", "in both sets", [](Mark& mark) {
                  mark.add("node", Circle{{}, 5.5}, outlined(Ink::lit, Ink::text, 2));

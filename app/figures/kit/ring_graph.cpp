@@ -4,8 +4,10 @@
 #include <cmath>
 #include <numbers>
 #include <set>
+#include <span>
 
 #include "drawing/bounds.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/message_spacing.h"
@@ -60,11 +62,11 @@ public:
         for (const auto& [position, chip] : ring_.markers)
             addMarker(figure, position, chip);
         if (hasDots_) addNames(figure, false);
-        for (std::size_t i = 0; i < ring_.nodes.size() && !view_.needs.blanks; ++i)
+        for (std::size_t i = 0; i < ring_.nodes.size(); ++i)
             for (const RingGraph::Chip& chip : ring_.nodes[i].chips)
                 addChip(figure, chip, centerOf(i), nodeRadius_, degreesOf(i));
         addSummary(figure);
-        if (!view_.needs.blanks) addMessages(figure);
+        addMessages(figure);
         if (view_.controls && ring_.menuAt) addControls();
     }
 
@@ -76,6 +78,7 @@ public:
         // Live messages keep clear of these labels too, so they are placed again afterward.
         std::erase_if(figure.marks,
                       [&](const Mark& mark) { return liveMessages_.contains(mark.id.key()); });
+        const Answers answers(figure.marks);
         for (RingArrow arrow : arrows) {
             if (labelsSameArc(figure, arrow)) continue;
             // A label would interrupt a hop along the same chord, or bury a very short chord.
@@ -139,7 +142,7 @@ private:
 
     void addRingNode(Figure& figure, std::size_t index) const {
         const NodeGraph::Node& node = ring_.graph.nodes[index];
-        const StateValue status = view_.needs.blanks ? StateValue() : ring_.nodes[index].status;
+        const StateValue status = ring_.nodes[index].status;
         const bool isOutside = ring_.nodes[index].isOutside;
         const char* state = !node.machine.up ? " is down."
                             : isOutside      ? " has not joined the ring."
@@ -189,7 +192,7 @@ private:
     void addNames(Figure& figure, bool withStatus) {
         const Names names(moment_.after->setup());
         for (std::size_t i = 0; i < ring_.nodes.size(); ++i) {
-            if ((ring_.nodes[i].status.ink && !view_.needs.blanks) != withStatus) continue;
+            if (static_cast<bool>(ring_.nodes[i].status.ink) != withStatus) continue;
             const NodeGraph::Node& node = ring_.graph.nodes[i];
             const std::string name = names.shortened(node.label, 90, size::small, Weight::bold);
             const Size box{textWidth(name, size::small, Weight::bold), 10};
@@ -251,7 +254,6 @@ private:
     }
 
     void addPointer(Figure& figure, const RingArrow& arrow) {
-        if (view_.needs.blanks) return;
         const Style style = ringArrowStyle(arrow.kind);
         const double start = degreesOf(arrow.from);
         const double sweep =
@@ -274,8 +276,7 @@ private:
         const auto isSame = [&](const RingArrow& other) {
             return other.from == arrow.from && other.to == arrow.to && followsCircle(other, sweep);
         };
-        if (view_.needs.blanks || std::none_of(ring_.arrows.begin(), ring_.arrows.end(), isSame))
-            return false;
+        if (std::none_of(ring_.arrows.begin(), ring_.arrows.end(), isSame)) return false;
         const double degrees = degreesOf(arrow.from) + sweep / 2;
         const Size box{textWidth(arrow.label, size::small), 16};
         std::vector<Point> spots;
@@ -338,7 +339,7 @@ private:
 
     // While a message takes a shortcut, the shortcut's label prefers spots out of its way.
     std::vector<Point> offMessageLane(const RingArrow& arrow, std::vector<Point> spots) const {
-        if (arrow.kind != ArrowKind::shortcut || view_.needs.still) return spots;
+        if (arrow.kind != ArrowKind::shortcut) return spots;
         bool isInUse = false;
         moment_.after->visitMessages([&](const MessageView& message) {
             isInUse |= message.from.index == arrow.from && message.to.index == arrow.to;
@@ -370,8 +371,7 @@ private:
     void addSummary(Figure& figure) {
         const StateValue& line = ring_.summary;
         const std::string range = "IDs 0 to " + std::to_string(ring_.size - 1) + ", clockwise";
-        const bool isShown =
-            !line.text.empty() && !view_.needs.blanks && line.width() <= clear.bounds.width;
+        const bool isShown = !line.text.empty() && line.width() <= clear.bounds.width;
         const Phrase text = isShown ? revealing(line.reveals, line.text, range) : range;
         const Point where{
             center.x,
@@ -396,15 +396,16 @@ private:
                           onCircle(centerOf(b), -nodeRadius_ - 5, degreesOf(b))};
         };
         const std::size_t first = figure.marks.size();
-        (view_.needs.still ? addGraphArrows : addGraphTraffic)(
-            figure, graph, trafficOf(moment_, ring_.style), clear);
-        for (std::size_t i = first; i < figure.marks.size(); ++i) {
-            if (!view_.needs.still) {
-                liveMessages_.insert(figure.marks[i].id.key());
-            } else if (figure.marks[i].layer == Layer::labels) {
-                clear.rects.push_back(boundsOf(figure.marks[i]));
-            }
+        const Answers answers(figure.marks);
+        if (view_.needs.still) {
+            addGraphArrows(figure, graph, trafficOf(moment_, ring_.style), clear);
+            for (const Mark& mark : std::span(figure.marks).subspan(first))
+                if (mark.layer == Layer::labels) clear.rects.push_back(boundsOf(mark));
+            return;
         }
+        addGraphTraffic(figure, graph, trafficOf(moment_, ring_.style), clear);
+        for (const Mark& mark : std::span(figure.marks).subspan(first))
+            liveMessages_.insert(mark.id.key());
     }
 
     void addControls() const {
@@ -428,14 +429,24 @@ private:
     bool hasDots_ = false;  // the names do not fit inside the nodes
 };
 
+// The names and markers that a worksheet keeps must not step aside for what it leaves out.
+void keepOnlyNodes(RingGraph& ring) {
+    ring.arrows.clear();
+    ring.summary = {};
+    for (RingGraph::Node& node : ring.nodes) {
+        node.chips.clear();
+        node.status = {};
+    }
+}
+
 }  // namespace
 
 RingPanel ringGraphPanel(RingGraph ring, const Moment& moment, const ViewState& view) {
     const auto count = static_cast<double>(ring.nodes.size());
     const double least = count > 12 ? 320 : count > 6 ? 212 : 184;
     const double preferred = std::clamp(22 * count, 370.0, 560.0);
-    FrameParts frame;
-    if (!view.needs.blanks) frame.legend = ring.legend;
+    FrameParts frame{ring.legend};
+    if (view.needs.blanks) keepOnlyNodes(ring);
     const auto painter = std::make_shared<RingPainter>(std::move(ring), moment, view);
     return {{"ring",
              {{Dock::center,

@@ -287,9 +287,12 @@ Panel stillSequencePanel(std::string name, Sequence sequence) {
 Panel sequencePanel(std::string name, Sequence sequence, const ViewState& view) {
     editSequence(sequence, view.edits.get());
     const auto& shown = view.framePanels;
-    if (view.needs.blanks ||
-        std::find(shown.begin(), shown.end(), answerKeyPanelName) != shown.end())
-        return worksheetPanel(std::move(name), std::move(sequence), !view.needs.blanks);
+    if (const bool isBlank = view.needs.blanks;
+        isBlank || std::ranges::contains(shown, answerKeyPanelName)) {
+        Panel numbered = worksheetPanel(std::move(name), std::move(sequence), !isBlank);
+        numbered.frame.onWorksheet = OnWorksheet::asDrawn;
+        return numbered;
+    }
     const bool reservesPhases =
         view.needs.still && !view.needs.abbreviations && hasPhases(sequence);
     const double phasesHeight = reservesPhases ? SequenceLayout::phasesHeight : 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/obstacles.h"
@@ -23,7 +24,6 @@ public:
               38.0,
               std::max(servers_->valueWidth, servers_->nameWidth * size::small / size::label) / 2 +
                   6)) {
-        graph_.isBlank = view.needs.blanks;
         graph_.spacing = 22;
         // Servers that join in a later frame have their places already.
         graph_.nodes.resize(std::max(servers_->reservedServers, graph_.nodes.size()),
@@ -53,7 +53,6 @@ public:
     }
 
     std::vector<LegendItem> legend() const {
-        if (graph_.isBlank) return {{"blanks", servers_->blankLegend}};
         std::vector<LegendItem> items;
         for (std::size_t i = 0; i < servers_->servers.size(); ++i) {
             RoleLook role = servers_->servers[i].role;
@@ -87,9 +86,10 @@ public:
         graph.borders = partitionBorders(graph);
         GraphTraffic traffic = trafficOf(moment_, servers_->style);
         editTraffic(traffic, edits_.get());
-        const std::vector<Quorum> all = graph.isBlank ? std::vector<Quorum>() : servers_->quorums();
+        const std::vector<Quorum> all = servers_->quorums();
         addNotes(traffic.labels, graph, all);
         drawGraph(figure, graph, std::move(traffic), [&] {
+            const Answers answers(figure.marks);
             addQuorumMembers(figure, graph, visibleQuorums(all, graph_, edits_.get()));
             for (std::size_t i = 0; i < graph.nodes.size(); ++i)
                 addServer(figure, graph, i);
@@ -203,30 +203,29 @@ private:
         const NodeGraph::Node& node = graph.nodes[index];
         const ServerGraph::Server& server = servers_->servers[index];
         Mark& mark = addMark(figure, unusedId(figure, {"server", node.name}, "roles"), Role::node,
-                             Layer::nodes, node.center,
-                             graph.isBlank ? node.label + '.' : server.description);
-        if (graph.isBlank) {
-            mark.add("blank", Circle{{}, radius_},
-                     outlined(Ink::panel, Ink::muted, 1.2,
-                              node.machine.up ? Dash::solid : Dash::dashed));
-            addBlank(mark, "term", around({0, 9}, {24, 15}));
-            if (node.machine.up) addBlank(mark, "role", around(noteOffset(graph, index), noteSize));
-            if (!node.machine.up) addMuted(mark, "role", "crashed", noteOffset(graph, index));
-        } else {
-            // A tint, because a printed figure has dark text on every node.
-            addServerShape(mark, server, radius_, servers_->roleFact);
-            for (Part& one : mark.parts)
-                if (std::holds_alternative<Circle>(one.shape) &&
-                    one.style.fill == Paint(Ink::leader))
-                    one.style.fill = Ink::leader.soft();
-            addMuted(mark, "term", server.value, {0, 6.5});
-        }
+                             Layer::nodes, node.center, server.description);
+        // A tint, because a printed figure has dark text on every node.
+        addServerShape(mark, server, radius_, servers_->roleFact);
+        for (Part& one : mark.parts)
+            if (std::holds_alternative<Circle>(one.shape) && one.style.fill == Paint(Ink::leader))
+                one.style.fill = Ink::leader.soft();
+        addMuted(mark, "term", server.value, {0, 6.5});
+        addBlanks(mark, [&](Mark& sheet) {
+            sheet.add("blank", Circle{{}, radius_},
+                      outlined(Ink::panel, Ink::muted, 1.2,
+                               node.machine.up ? Dash::solid : Dash::dashed));
+            addBlank(sheet, "term", around({0, 9}, {24, 15}));
+            if (node.machine.up)
+                addBlank(sheet, "role", around(noteOffset(graph, index), noteSize));
+            if (!node.machine.up) addMuted(sheet, "role", "crashed", noteOffset(graph, index));
+        });
         const double space = 2 * radius_ - 9;
         const double nameSize = servers_->nameWidth + 2 <= space ? size::label : size::small;
         mark.label(
             "name",
             Names(moment_.after->setup()).shortened(node.label, space, nameSize, Weight::bold),
             {0, -7}, nameSize, Weight::bold, Ink::text);
+        mark.blanks.push_back(mark.parts.back());
     }
 
     SharedServerGraph servers_;
@@ -241,11 +240,16 @@ private:
 Panel stillServerGraphPanel(const char* name, SharedServerGraph servers, const Moment& moment,
                             const ViewState& view) {
     const Size minimum = servers->reservedServers > 5 ? Size{400, 290} : Size{290, 230};
+    const LegendItem blanks{"blanks", servers->blankLegend};
     const StillServerGraph still(std::move(servers), moment, view);
     if (!view.needs.still)
         return {
             std::string(name) + stillSuffix, {{Dock::center, minimum}}, still, PanelKind::extra};
-    return {name, still.framePlacements(), still, PanelKind::essential, {still.legend()}};
+    return {name,
+            still.framePlacements(),
+            still,
+            PanelKind::essential,
+            {.legend = still.legend(), .worksheetLegend = {blanks}}};
 }
 
 }  // namespace lockstep::figures

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 
 namespace lockstep::figures {
@@ -34,7 +35,7 @@ public:
         return capsule_.height / 2 + depthUnder(machine_.states.size() + 1, above);
     }
 
-    void draw(Figure& figure, Point origin, bool isBlank) const {
+    void draw(Figure& figure, Point origin) const {
         if (!machine_.isCompact) {
             Mark& entry = addMark(figure, "initial-state", Role::decoration, Layer::links, origin);
             const Point tip{entryLength() - 6, 0};
@@ -43,16 +44,19 @@ public:
             entry.add("head", arrowHead(tip, {1, 0}, 10, 8), filled(Ink::text));
         }
         for (const Transition& one : machine_.transitions)
-            addTransition(addMark(figure, one.id, Role::link, Layer::links, origin), one, isBlank);
+            addTransition(addMark(figure, one.id, Role::link, Layer::links, origin), one);
         for (std::size_t i = 0; i < machine_.states.size(); ++i) {
             StateMachine::State state = machine_.states[i];
-            if (isBlank) state = {state.id, state.name, {}, state.ink};
             Mark& mark =
                 addMark(figure, state.id, Role::node, Layer::nodes, origin + Point{centerOf(i), 0},
                         state.name + (state.detail.empty() ? "" : ": ") + state.detail + '.');
             if (textWidth(state.detail.text, size::small, Weight::medium) > capsule_.width - 8)
                 state.detail =
                     elided(state.detail.text, capsule_.width - 8, size::small, Weight::medium);
+            addBlanks(mark, [&](Mark& sheet) {
+                addCapsule(sheet, {state.id, state.name, {}, state.ink}, false);
+            });
+            const Answers answers(mark.parts);
             addState(mark, state);
         }
     }
@@ -136,7 +140,7 @@ private:
             .curveTo(second, between(to, second, 0.8), to);
     }
 
-    void addTransition(Mark& mark, const Transition& one, bool isBlank) const {
+    void addTransition(Mark& mark, const Transition& one) const {
         const double side = isAbove(one) ? -1 : 1;
         double labelEdge = 0;
         const Path route = routeOf(one, labelEdge);
@@ -146,6 +150,7 @@ private:
         const Ink ink = machine_.states[one.to].ink;
         mark.add("line", route, stroked(quiet, 1.3));
         mark.add("head", arrowHead(end.to, heading, 10, 8), filled(quiet));
+        const Answers answers(mark.parts);
         if (one.isTaken) {
             const std::string_view fact = machine_.activityReveals;
             mark.add("glow", route, stroked(Ink::lit, 8)).reveals = fact;
@@ -157,9 +162,8 @@ private:
         const Point middle{
             (centerOf(one.from) + centerOf(one.to)) / 2,
             labelEdge + side * (3 + (machine_.isCompact ? textHeight : labelHeight(one)) / 2)};
-        if (isBlank)
-            return addBlank(mark, "blank",
-                            around(middle, {std::min(labelWidth(one), 170.0), labelHeight(one)}));
+        addAnswerBox(mark, "blank",
+                     around(middle, {std::min(labelWidth(one), 170.0), labelHeight(one)}));
         mark.description =
             "From " + machine_.states[one.from].name + " to " + machine_.states[one.to].name +
             (machine_.labelsReveal.empty() ? Phrase(": " + one.label)
@@ -212,8 +216,7 @@ private:
 
 }  // namespace
 
-Panel stateMachinePanel(std::string name, StateMachine machine, const ViewState& view,
-                        PanelKind kind) {
+Panel stateMachinePanel(std::string name, StateMachine machine, PanelKind kind) {
     const auto count = static_cast<double>(machine.states.size());
     const auto placement = [&](double minPitch, double preferredPitch) {
         const StateRow row(machine, minPitch * count);
@@ -227,15 +230,12 @@ Panel stateMachinePanel(std::string name, StateMachine machine, const ViewState&
         placements.front().dock = Dock::bottom;
     }
     return {std::move(name), std::move(placements),
-            [machine = std::move(machine), isBlank = view.needs.blanks](Figure& figure,
-                                                                        const Rect& area) {
+            [machine = std::move(machine)](Figure& figure, const Rect& area) {
                 const double width =
                     machine.isCompact ? std::min(area.width, maxCompactWidth) : area.width;
                 const StateRow row(machine, width - 2);
-                row.draw(figure,
-                         {area.center().x - width / 2,
-                          area.center().y + (row.depth(true) - row.depth(false)) / 2},
-                         isBlank);
+                row.draw(figure, {area.center().x - width / 2,
+                                  area.center().y + (row.depth(true) - row.depth(false)) / 2});
             },
             kind};
 }

@@ -33,7 +33,6 @@ struct StateMachine {
 
 // Draws the states in a row. Loops and transitions to the right go above it, and the others below.
 // A blank frame has no active state or details, and an empty box for each transition's label.
-Panel stateMachinePanel(std::string name, StateMachine machine, const ViewState& view,
-                        PanelKind kind = PanelKind::extra);
+Panel stateMachinePanel(std::string name, StateMachine machine, PanelKind kind = PanelKind::extra);
 
 }  // namespace lockstep::figures

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 
 namespace lockstep::figures {
@@ -18,13 +19,14 @@ Phrase StateValue::phrase() const {
     return reveals.empty() ? text : revealing(reveals, text, "?");
 }
 
-void addStateValue(Mark& mark, const std::string& key, const StateValue& value, const Rect& rect,
-                   bool isBlank, double textSize) {
-    if (isBlank && !value.reveals.empty()) return addBlank(mark, key, rect);
+namespace {
+
+void addValueParts(Mark& mark, const std::string& key, const StateValue& value, const Rect& rect,
+                   double textSize) {
     if (!value.alert.empty()) {
         const std::size_t first = mark.parts.size();
-        addStateValue(mark, key, {value.text, value.reveals, value.ink, value.isPending}, rect,
-                      false, textSize);
+        addValueParts(mark, key, {value.text, value.reveals, value.ink, value.isPending}, rect,
+                      textSize);
         for (std::size_t i = first; i < mark.parts.size(); ++i)
             mark.parts[i].standsInFor = value.alert;
         mark.add(key + "-alert", Box{rect, 4}, filled(Ink::no)).reveals = value.alert;
@@ -43,6 +45,16 @@ void addStateValue(Mark& mark, const std::string& key, const StateValue& value, 
     }
     // The text is never colored, because its question mark would give the value away.
     mark.label(key + "-text", value.phrase(), rect.center(), textSize, Weight::semibold, Ink::text);
+}
+
+}  // namespace
+
+void addStateValue(Mark& mark, const std::string& key, const StateValue& value, const Rect& rect,
+                   double textSize) {
+    if (value.reveals.empty()) return addValueParts(mark, key, value, rect, textSize);
+    addAnswerBox(mark, key, rect);
+    const Answers answers(mark.parts);
+    addValueParts(mark, key, value, rect, textSize);
 }
 
 }  // namespace lockstep::figures

@@ -24,7 +24,7 @@ struct StateValue {
     bool operator==(const StateValue&) const = default;
 };
 void addStateValue(Mark& mark, const std::string& key, const StateValue& value, const Rect& rect,
-                   bool isBlank, double textSize = size::label);
+                   double textSize = size::label);
 
 // The text of a value that is a list.
 std::string listOf(const auto& items, const char* separator, const auto& toText) {

@@ -28,8 +28,7 @@ public:
           flow_(view, true) {}
 
     void draw(const Events& events) {
-        if (!view_.needs.still && !view_.animation.isFullSpeed) findUsedWires(events);
-        if (view_.needs.blanks) return addGraph(std::vector<Occupancy>(layout_.boxes.size()));
+        if (!view_.animation.isFullSpeed) findUsedWires(events);
         addStationTokens(flow_, graph_, layout_, view_);
         std::ptrdiff_t firstToken = 0;
         flow_.draw(figure_, [&](const std::vector<Occupancy>& occupancy) {
@@ -67,7 +66,7 @@ private:
 
     Phrase titleOf(const StationGraph::Group& group,
                    const std::vector<Occupancy>& occupancy) const {
-        if (!group.liveTitle || view_.needs.blanks) return group.title;
+        if (!group.liveTitle) return group.title;
         std::vector<Occupancy> column;
         for (const Station& station : graph_.columns[group.first].stations)
             column.push_back(occupancy[layout_.indexes.at(station.id.key())]);
@@ -88,20 +87,12 @@ private:
         const double half = textWidth(title.text, size::label, Weight::semibold) / 2;
         const double x = std::max(area_.x + half, std::min(inner.center().x, area_.right() - half));
         mark.label("title", title, {x, top + 12}, size::label, Weight::semibold, Ink::text);
-        if (view_.needs.blanks) hideFactsOfLastMark();
-    }
-
-    void hideFactsOfLastMark() {
-        Figure own;
-        own.marks = {figure_.marks.back()};
-        hideFacts(own, {everyFact});
-        figure_.marks.back() = own.marks.front();
     }
 
     void addWire(const StationLayout::Wire& wire) {
         using State = StationGraph::Link::State;
         if (layout_.boxes[wire.from].body.isEmpty()) return;
-        const State state = view_.needs.blanks ? State::open : wire.link->state;
+        const State state = wire.link->state;
         const bool isUsed = used_.contains(&wire);
         const Ink ink = state == State::blocked ? Ink::no : isUsed ? Ink::request : Ink::line;
         const std::vector<Point>& points = wire.points;
@@ -117,7 +108,6 @@ private:
         const Point direction = isLoop ? Point{0, 1} : Point{1, 0};
         mark.add("head", arrowHead(points.back() - direction * 4.5, direction, 8, 8),
                  filled(ink == Ink::line ? Ink::muted : ink));
-        if (view_.needs.blanks) return;
         Point middle = between(points.front(), points.back(), 0.5);
         const double offset = layout_.boxes[wire.to].token.height / 2 + 12;
         if (isLoop) middle.y = points[points.size() / 2].y + offset;
@@ -135,7 +125,6 @@ private:
     }
 
     Note stateOf(const Station& station, const Occupancy& occupancy) const {
-        if (view_.needs.blanks && !station.isDown) return {"", Ink::follower};
         if (station.liveState && !station.isDown) return station.liveState(occupancy);
         Note state = station.state;
         if (station.count) state.text = station.count(occupancy.present);
@@ -210,11 +199,9 @@ private:
             const double inset = station.form == Form::node ? 0.15 * box.body.width : 2;
             addCrashBadge(mark, {box.body.width / 2 - inset, inset - box.body.height / 2}, 6.5);
         }
-        if (view_.needs.still) removeMotion(mark);
         std::vector<Mark> marks{std::move(mark)};
         if (station.form != Form::node) marks.push_back(trayMark(box));
-        if (!view_.needs.blanks)
-            captions.insert(captions.end(), station.captions.begin(), station.captions.end());
+        captions.insert(captions.end(), station.captions.begin(), station.captions.end());
         for (Station::Caption& caption : captions)
             if (caption.live) caption.note = caption.live(occupancy);
         addCaptions(marks, captions, box.captions);
@@ -302,7 +289,7 @@ private:
                                    [](const Mark& mark) { return mark.parts.empty(); }),
                     marks.end());
         for (const StationLayout::Box& box : layout_.boxes) {
-            if (!box.station || box.token.width == box.token.height || view_.needs.still) continue;
+            if (!box.station || box.token.width == box.token.height) continue;
             for (const Station::Token& token : box.station->tokens) {
                 if (!token.look.work || !flow_.hasLanded(token.look.id)) continue;
                 for (Mark& mark : std::span(marks).subspan(first)) {
@@ -327,6 +314,29 @@ private:
     std::vector<std::size_t> bentWires_;  // the indexes of their marks
 };
 
+// Leaves the stations and their links, for the student to draw the work into.
+void removeWork(StationGraph& graph) {
+    graph.hopsOf = [](const Events&) { return Hops(); };
+    graph.packets.clear();
+    for (StationGraph::Group& group : graph.groups)
+        group.liveTitle = {};
+    for (StationGraph::Link& link : graph.links) {
+        link.state = StationGraph::Link::State::open;
+        link.above.note.text = link.below.note.text = "";
+    }
+    for (StationGraph::Column& column : graph.columns) {
+        for (Station& station : column.stations) {
+            station.tokens.clear();
+            station.captions.clear();
+            station.unlisted = 0;
+            if (station.isDown) continue;
+            station.state = {"", Ink::follower};
+            station.liveState = {};
+            station.count = {};
+        }
+    }
+}
+
 // Numbers that are still to come must not widen the tokens. A plain number stays on its disc, and a
 // label that starts with one gets two digits, beside which a third fits in its padding.
 std::string withRoomToGrow(const std::string& token) {
@@ -346,6 +356,7 @@ Panel stationPanel(std::string name, StationGraph graph, const Moment& moment,
         dock,
         {minimum.width, minimum.height + top},
         {preferredWidth, StationLayout::sizeNeeded(graph, 36).height + top + 16}};
+    if (view.needs.blanks) removeWork(graph);
     const auto draw = [=, shared = std::make_shared<const StationGraph>(std::move(graph))](
                           Figure& figure, const Rect& area) {
         if (const Note& title = shared->title.note; !title.text.empty()) {

@@ -53,7 +53,7 @@ public:
         }
     }
 
-    void add(bool isStill) {
+    void add() {
         for (std::size_t box = 0; box < layout_.boxes.size(); ++box) {
             const Station* station = layout_.boxes[box].station;
             for (std::size_t i = 0; station && i < station->tokens.size(); ++i)
@@ -70,7 +70,7 @@ public:
                 look.size = box.token;
                 // A chip's timer is added afterward, as a badge.
                 look.getsBadge = look.work && box.token.width != box.token.height;
-                if (isStill || look.getsBadge) look.work.reset();
+                if (look.getsBadge) look.work.reset();
                 flow_.put(std::move(look), rests_[token.look.id.key()]);
             }
         }
@@ -225,7 +225,7 @@ void addStationTokens(TokenFlow& flow, const StationGraph& graph, const StationL
     StationTokens tokens(flow, layout);
     for (const MovingStep& step : view.animation.steps)
         tokens.read(step, graph.hopsOf(*step.events));
-    tokens.add(view.needs.still);
+    tokens.add();
 }
 
 }  // namespace lockstep::figures

@@ -2,45 +2,10 @@
 #include "figures/kit/still_panel.h"
 
 #include <algorithm>
-#include <iterator>
-#include <span>
 
 #include "figures/kit/graph.h"
 
 namespace lockstep::figures {
-
-Panel stillPanel(Panel panel) {
-    panel.draw = [draw = std::move(panel.draw)](Figure& figure, const Rect& area) {
-        const std::size_t first = figure.marks.size();
-        draw(figure, area);
-        for (Mark& mark : std::span(figure.marks).subspan(first))
-            removeMotion(mark);
-    };
-    return panel;
-}
-
-DrawPanel withoutFacts(DrawPanel draw) {
-    return [draw = std::move(draw)](Figure& figure, const Rect& area) {
-        const auto first = std::ssize(figure.marks);
-        draw(figure, area);
-        Figure own;
-        own.marks.assign(figure.marks.begin() + first, figure.marks.end());
-        figure.marks.erase(figure.marks.begin() + first, figure.marks.end());
-        hideFacts(own, {everyFact});
-        // The frame as a whole hides nothing, so it would remove the placeholders.
-        for (Mark& mark : own.marks)
-            for (Part& part : mark.parts)
-                part.standsInFor = {};
-        figure.marks.insert(figure.marks.end(), own.marks.begin(), own.marks.end());
-    };
-}
-
-void adaptToView(Diagram& diagram, const ViewState& view) {
-    for (Panel& panel : diagram.panels) {
-        if (view.needs.still) panel = stillPanel(std::move(panel));
-        if (view.needs.blanks) panel.draw = withoutFacts(std::move(panel.draw));
-    }
-}
 
 Placement grownToFit(Placement placement, const ViewState& view,
                      const std::function<double(const Rect&)>& scaleIn) {
@@ -54,14 +19,7 @@ Placement grownToFit(Placement placement, const ViewState& view,
     return placement;
 }
 
-DrawPanel blankArea(const char* name) {
-    return [name](Figure& figure, const Rect& area) {
-        addBlank(addMark(figure, {"blank", name}, Role::decoration, Layer::table), "blank", area);
-    };
-}
-
-Panel valuesPanel(std::string name, std::string title, ValueTable table, const ViewState& view,
-                  PanelKind kind) {
+Panel valuesPanel(std::string name, std::string title, ValueTable table, PanelKind kind) {
     constexpr double valueWidth = 76;
     constexpr double rowHeight = 21;
     constexpr std::size_t maxRows = 12;
@@ -74,7 +32,6 @@ Panel valuesPanel(std::string name, std::string title, ValueTable table, const V
     const auto rows = static_cast<double>(std::clamp<std::size_t>(table.rows.size(), 1, maxRows));
     const Placement placement{
         Dock::center, {width, top + minTableRow * rows}, {width + 60, top + rowHeight * rows}};
-    table.isBlank = view.needs.blanks;
     const auto draw = [id = ItemId("title", name), title = std::move(title),
                        table = std::move(table), top, rows](Figure& figure, const Rect& area) {
         if (!title.empty())

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/table_edits.h"
 #include "figures/kit/table_metrics.h"
@@ -104,7 +105,7 @@ private:
     Mark& addRowMark(const Table::Row& row, Point place) {
         Mark& mark = addMark(figure_, isCard_ ? row.id : unusedId(figure_, row.id, name_),
                              Role::note, Layer::table, place, isCard_ ? row.name : row.name + '.');
-        if (!row.description.empty() && !isBlank_) mark.description = row.description;
+        if (!row.description.empty()) mark.description = row.description;
         mark.of = row.of;
         return mark;
     }
@@ -183,7 +184,8 @@ private:
             addMuted(mark, "note", row.name, line.center());
             return;
         }
-        if (row.tag.ink && !isBlank_) {
+        if (row.tag.ink) {
+            const Answers answers(mark.parts);
             mark.add("tint", Box{{line.x - 4, line.y, line.width + 8, line.height}, 4},
                      filled(row.tag.ink.soft()))
                 .reveals = row.tag.reveals;
@@ -197,8 +199,8 @@ private:
         for (std::size_t i = 0; i < row.cells.size(); ++i) {
             const Table::Cell& cell = row.cells[i];
             if (!cell.id.empty()) continue;
-            addStateValue(mark, "cell" + std::to_string(i), cell, layout_.cell(index, i), isBlank_);
-            if (!isBlank_ && !cell.text.empty())
+            addStateValue(mark, "cell" + std::to_string(i), cell, layout_.cell(index, i));
+            if (!cell.text.empty())
                 mark.description += "; " + table_.columns[i].title + ": " + cell.phrase();
         }
     }
@@ -206,9 +208,10 @@ private:
     void addNotes(Mark& mark, const Table::Row& row, const Rect& line) const {
         const double y = line.bottom() + 8;
         if (row.isDown) addMuted(mark, "down", "down", {line.x, y}, Anchor::start);
+        const Answers answers(mark.parts);
         for (const Phrase& note : row.notes) {
             const double width = textWidth(note.text, size::small);
-            if (row.isDown || isBlank_ || width > line.width) continue;
+            if (row.isDown || width > line.width) continue;
             const double x = std::min(layout_.firstRow.back().x, line.right() - width);
             addMuted(mark, "note", note, {x, y}, Anchor::start).reveals =
                 table_.columns.back().reveals;
@@ -245,11 +248,9 @@ private:
         const Rect box{0, 0, rect.width, rect.height};
         mark.reveals = cell.itemReveals;
         mark.of = table_.rows[row].of;
-        if (!isBlank_) {
-            mark.tip = cell.tip;
-            mark.description += ": " + (value.text.empty() ? "empty" : value.phrase());
-            if (!cell.description.empty()) mark.description = cell.description;
-        }
+        mark.tip = cell.tip;
+        mark.description += ": " + (value.text.empty() ? "empty" : value.phrase());
+        if (!cell.description.empty()) mark.description = cell.description;
         if (cell.step) return addPhaseStep(mark, *cell.step, cell.ink, box, column == 0);
         mark.lit = cell.isLit;
         if (cell.isLit) mark.add("lit", Box{box, 5}, filled(Ink::lit));
@@ -260,18 +261,19 @@ private:
         } else {
             value.text = elided(value.text, box.width - 3, placed_.textSize, Weight::semibold);
         }
-        addStateValue(mark, "value", value, box, isBlank_, placed_.textSize);
+        addStateValue(mark, "value", value, box, placed_.textSize);
     }
 
     void addBadge(std::size_t index) {
         const Table::Row& row = table_.rows[index];
         // A crash is part of the question, but any other badge is an answer.
-        const LegendItem badge = row.isDown ? crashedBadge() : isBlank_ ? LegendItem() : row.badge;
+        const LegendItem badge = row.isDown ? crashedBadge() : row.badge;
         if (!badge.icon) return;
         const Point at{layout_.bounds.right() + 3 + TableMetrics::badgeWidth / 2,
                        layout_.nameCell(index).center().y};
         badge.icon(addMark(figure_, unusedId(figure_, row.id.child("badge"), name_), Role::note, at,
                            row.name + ": " + badge.text + '.'));
+        figure_.marks.back().isAnswer = !row.isDown;
     }
 
     void addDetails() {
@@ -279,14 +281,14 @@ private:
         for (const auto& [label, value] : table_.details) {
             const Rect line = lineOf(row++);
             Mark& mark = addMark(figure_, id_.child(label), Role::note, Layer::table, {}, label);
-            if (!isBlank_) mark.description += ": " + value.phrase();
+            mark.description += ": " + value.phrase();
             mark.add("rule", segment({line.x, line.y - 1}, {line.right(), line.y - 1}),
                      stroked(Ink::line, 1));
             addMuted(mark, "label", label, {line.x, line.center().y + 1}, Anchor::start);
             const double left =
                 textWidth(table_.details.front().first, size::small) + (isBlank_ ? 7 : 2);
             addStateValue(mark, "value", value,
-                          {line.x + left, line.y + 1, line.width - left, line.height}, isBlank_);
+                          {line.x + left, line.y + 1, line.width - left, line.height});
         }
     }
 
@@ -297,12 +299,14 @@ private:
         for (std::size_t i = 0; i < table_.summary.size(); ++i) {
             const StateValue& value = table_.summary[i];
             const Rect line = moved(lineOf(layout_.rows - table_.summary.size() + i), {0, 4});
-            addStateValue(mark, "line" + std::to_string(i), value, line, isBlank_);
-            if (!isBlank_) mark.description += " " + value.phrase() + '.';
+            addStateValue(mark, "line" + std::to_string(i), value, line);
+            mark.description += " " + value.phrase() + '.';
             if (value.reveals.empty() || i >= table_.prompts.size()) continue;
-            addMuted(mark, "prompt" + std::to_string(i), table_.prompts[i],
-                     {line.x + 4, line.center().y}, Anchor::start)
-                .standsInFor = isBlank_ ? "" : value.reveals;
+            Part& prompt = addMuted(mark, "prompt" + std::to_string(i), table_.prompts[i],
+                                    {line.x + 4, line.center().y}, Anchor::start);
+            prompt.standsInFor = value.reveals;
+            prompt.isAnswer = true;
+            mark.blanks.push_back(prompt);  // above the box
         }
     }
 
@@ -360,16 +364,17 @@ private:
     double right_;  // of the panel
 };
 
-std::vector<LegendItem> tableLegend(const Table& table, bool isBlank) {
-    std::vector<LegendItem> legend;
-    if (!isBlank) legend = table.legend;
+FrameParts tableLegends(const Table& table) {
+    FrameParts frame{table.legend};
     for (const Table::Row& row : table.rows) {
-        const LegendItem badge = row.isDown ? crashedBadge() : isBlank ? LegendItem() : row.badge;
-        const auto isSame = [&](const LegendItem& item) { return item.id == badge.id; };
-        if (table.hasBadges && badge.icon && std::none_of(legend.begin(), legend.end(), isSame))
-            legend.push_back(badge);
+        const LegendItem badge = row.isDown ? crashedBadge() : row.badge;
+        if (!table.hasBadges || !badge.icon ||
+            std::ranges::contains(frame.legend, badge.id, &LegendItem::id))
+            continue;
+        frame.legend.push_back(badge);
+        if (row.isDown) frame.worksheetLegend = {badge};
     }
-    return legend;
+    return frame;
 }
 
 Panel panelIn(TableStyle style, std::string name, Table table, const ViewState& view,
@@ -378,7 +383,7 @@ Panel panelIn(TableStyle style, std::string name, Table table, const ViewState& 
     std::optional<std::vector<ItemId>> headings;
     if (table.id.empty()) table.id = name.c_str();
     if (view.edits) headings = editTable(table, *view.edits);
-    Panel panel{name, {}, {}, kind, {tableLegend(table, view.needs.blanks)}};
+    Panel panel{name, {}, {}, kind, tableLegends(table)};
     TableMetrics metrics(table, style, view, hasGutter);
     const auto rendered = std::make_shared<const RenderedTable>(
         RenderedTable{std::move(name), std::move(table), style, view.needs.blanks,

@@ -3,6 +3,7 @@
 // them, each above its registers.
 #include <algorithm>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/hiding.h"
 #include "figures/kit/table.h"
@@ -22,7 +23,6 @@ public:
         graph_.spacing = 8;
         graph_.countedNoun = tiers_->tiers[1].role;
         graph_.isFrame = true;
-        graph_.isBlank = view.needs.blanks;
         for (std::size_t tier = 0; tier < 3; ++tier) {
             for (const TierGraph::Node& node : tiers_->tiers[tier].nodes)
                 include(node, tier == 1);
@@ -44,9 +44,9 @@ public:
         return {Dock::center, minimum, {minimum.width + 100, minimum.height + 24}};
     }
 
-    // Null on a worksheet, and if the author has hidden the quorum.
+    // Null if the author has hidden the quorum.
     const TierGraph::Fill* fillOf(std::size_t voter, std::size_t column) const {
-        const TierGraph::Fill* fill = graph_.isBlank ? nullptr : tiers_->fillOf(voter, column);
+        const TierGraph::Fill* fill = tiers_->fillOf(voter, column);
         const bool isHidden = fill && edits_ && isHiddenItem(*edits_, fill->id.child("outline"));
         return isHidden ? nullptr : fill;
     }
@@ -129,6 +129,7 @@ private:
         const Point place = cell.place;
         const ItemId id = unusedId(figure, fill.id, cell.id.name());
         Mark& area = addMark(figure, id, Role::decoration, Layer::backdrop, place);
+        area.isAnswer = true;
         area.reveals = fill.reveals;
         area.add("area", Box{box, 4}, {});
     }
@@ -136,20 +137,28 @@ private:
     void addTierNode(Figure& figure, const NodeGraph::Node& placed, const TierGraph::Node& node,
                      std::size_t tier) const {
         if (edits_ && isHiddenItem(*edits_, {"server", placed.name})) return;
-        const bool isBlank = graph_.isBlank;
-        const Phrase description = isBlank ? node.label : node.description;
+        const Phrase& description = node.description;
         const GraphNode shape{
             placed.center,
             radius_,
             Names(labels_).shortened(node.label, 2 * radius_ - 7.1, size::small, Weight::bold),
             {},
-            isBlank ? Ink::follower : node.ink,
+            node.ink,
             !placed.machine.up,
             tier == 0};
         Mark& mark =
             addNode(figure, unusedId(figure, {"server", placed.name}, tiers_->tiers[tier].role),
                     shape, description);
         mark.get("body").style.width = 1.4;
+        // Rivals have colors of their own, which say who is proposing.
+        if (placed.machine.up) {
+            addBlanks(mark, [&](Mark& sheet) {
+                addNodeBody(sheet, {2 * radius_, 2 * radius_},
+                            {.isHexagon = tier == 0, .width = 1.4});
+                sheet.add(mark.get("name"));
+            });
+            mark.get("body").isAnswer = mark.get("name").isAnswer = true;
+        }
         if (tier != 1) return addSummary(mark, node);
         const Rect box = around({}, {cellWidth_, cellHeight});
         Point at = placed.center + Point{0, placed.radius - cellHeight / 2};
@@ -161,7 +170,7 @@ private:
                 "value",
                 {elided(one.summary, box.width - 3, size::small, Weight::semibold), one.reveals,
                  one.ink},
-                box, isBlank, size::small);
+                box, size::small);
             const auto voter = static_cast<std::size_t>(&node - tiers_->voters().data());
             if (const TierGraph::Fill* fill = fillOf(voter, column)) fillCell(figure, *fill, box);
         }
@@ -169,9 +178,8 @@ private:
 
     void addSummary(Mark& mark, const TierGraph::Node& node) const {
         const double y = -radius_ - 10;
-        if (graph_.isBlank)
-            return addBlank(mark, "note",
-                            around({0, y - 7}, {tiers_->summaryWidth - 4, noteHeight - 4}));
+        addAnswerBox(mark, "note", around({0, y - 7}, {tiers_->summaryWidth - 4, noteHeight - 4}));
+        const Answers answers(mark.parts);
         const auto& [upper, lower] = node.summary;
         if (!upper.empty())
             mark.label("upper", upper, {0, y - 13}, size::small, Weight::medium, node.ink);
@@ -193,7 +201,8 @@ private:
 Panel stillTierGraphPanel(const char* name, SharedTierGraph tiers, const Moment& moment,
                           const ViewState& view) {
     FrameParts frame{tiers->legend};
-    if (view.needs.blanks) frame.legend.push_back({"blanks", tiers->blankLegend});
+    frame.worksheetLegend = tiers->legend;
+    frame.worksheetLegend.emplace_back("blanks", tiers->blankLegend);
     for (const TierGraph::Register& one : tiers->voters()[0].registers)
         frame.gutterWidth = std::max(frame.gutterWidth, textWidth(one.key, size::small) + 6);
     const auto still = std::make_shared<StillTierGraph>(std::move(tiers), moment, view);

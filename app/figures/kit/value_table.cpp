@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 
 namespace lockstep::figures {
@@ -108,16 +109,14 @@ void addTable(Figure& figure, const ValueTable& table, const Rect& area) {
     Point at{area.x, area.y + pitch / 2};
     for (std::size_t i = 0; i < shown; ++i, at.y += pitch) {
         const ValueTable::Row& row = table.rows[i];
-        if (table.isBlank) {
-            painter.drawBlank(addMark(figure, row.id, Role::note, at, row.name + '.'), row);
-            continue;
-        }
         Mark& mark = addMark(figure, row.id, Role::note, at,
                              row.name + (row.value.empty() ? "" : ": ") + row.value +
                                  (row.highlighted ? ", picked." : "."));
         if (!row.description.empty()) mark.description = row.description;
         mark.of = row.of;
         mark.lit = row.highlighted;
+        addBlanks(mark, [&](Mark& sheet) { painter.drawBlank(sheet, row); });
+        const Answers answers(mark.parts);
         painter.draw(mark, row);
     }
     addOmitted(figure, total - shown, "more " + table.noun, at + Point{tablePadding, 0},

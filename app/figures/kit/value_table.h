@@ -29,7 +29,6 @@ struct ValueTable {
     std::size_t omitted = 0;  // rows that the topic has already left out
     std::string noun = "row";
     std::string verdict = {};  // beside a highlighted value: "fewest"
-    bool isBlank = false;      // each row has only its name and a box to write in
 };
 
 inline constexpr double minTableRow = 16;

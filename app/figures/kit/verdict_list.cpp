@@ -6,15 +6,13 @@
 namespace lockstep::figures {
 namespace {
 
-void addVerdictRow(Mark& mark, const VerdictRow& row, const Rect& line, double labelWidth,
-                   bool isBlank) {
+void addVerdictRow(Mark& mark, const VerdictRow& row, const Rect& line, double labelWidth) {
     constexpr double lineHeight = 12;
     const double middle = line.center().y;
     const Rect cell{line.x + labelWidth + 7, middle - 9.5, 58, 19};
     mark.label("label", row.label, {line.x, middle}, size::label, Weight::semibold, Ink::text,
                Anchor::start);
-    addStateValue(mark, "verdict", row.verdict, cell, isBlank);
-    if (isBlank) return;
+    addStateValue(mark, "verdict", row.verdict, cell);
     mark.description += ": " + row.verdict.phrase() + '.';
     if (row.reason.empty()) return;
     mark.description += revealing(row.verdict.reveals, ' ' + row.reason + '.', "");
@@ -30,12 +28,11 @@ void addVerdictRow(Mark& mark, const VerdictRow& row, const Rect& line, double l
 
 }  // namespace
 
-Panel verdictListPanel(const char* name, std::vector<VerdictRow> rows, const ViewState& view) {
+Panel verdictListPanel(const char* name, std::vector<VerdictRow> rows) {
     const auto count = static_cast<double>(rows.size());
-    const Size least{view.needs.still ? 330.0 : 350.0, 25 * count + 8};
+    const Size least{350, 25 * count + 8};
     const Size preferred{least.width, 28 * count + 8};
-    const auto draw = [=, rows = std::move(rows), isBlank = view.needs.blanks](Figure& figure,
-                                                                               const Rect& area) {
+    const auto draw = [=, rows = std::move(rows)](Figure& figure, const Rect& area) {
         const Rect card = around(
             area.center(), {std::min(area.width, 480.0), std::min(area.height, preferred.height)});
         addCard(addMark(figure, name, Role::decoration, Layer::backdrop), card);
@@ -46,7 +43,7 @@ Panel verdictListPanel(const char* name, std::vector<VerdictRow> rows, const Vie
         for (const VerdictRow& row : rows) {
             addVerdictRow(addMark(figure, {name, row.verdict.reveals}, Role::note, Layer::table, {},
                                   row.label),
-                          row, line, labelWidth, isBlank);
+                          row, line, labelWidth);
             line.y += line.height;
         }
     };

@@ -12,6 +12,6 @@ struct VerdictRow {
     std::string reason = {};  // hidden along with the verdict
 };
 
-Panel verdictListPanel(const char* name, std::vector<VerdictRow> rows, const ViewState& view);
+Panel verdictListPanel(const char* name, std::vector<VerdictRow> rows);
 
 }  // namespace lockstep::figures

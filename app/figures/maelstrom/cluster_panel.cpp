@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/brief_frame.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/still_panel.h"
@@ -156,7 +157,7 @@ void addNodeWithState(Figure& figure, const Scene& scene, ClusterLayout& layout,
     if (world.hasFailed() && world.failedNode == id) node.ink = Ink::no;
     Mark& mark = addNode(figure, {"server", server.name}, node, label);
     concealState(mark, statusFact);
-    if (status.empty() && !layout.graph.isBlank) colorByRole(mark, state);
+    if (status.empty()) colorByRole(mark, state);
     mark.lit = status != statusOf(scene.before, id) ||
                (world.activity.number != scene.before.activity.number && world.activity.node == id);
     if (mark.lit) {
@@ -186,7 +187,8 @@ void addNodeWithState(Figure& figure, const Scene& scene, ClusterLayout& layout,
     if (const auto slow = world.cluster.machine(id).slow; slow > 1 && status.empty())
         note = "slow ×" + std::to_string(slow);
     // Even the number of a state's members is an answer.
-    if (layout.graph.isBlank) return addBlank(mark, "plate", server.plate);
+    addAnswerBox(mark, "plate", server.plate);
+    const Answers answers(mark.parts);
     server.plate = addPlate(mark, note, std::move(rows), server.plate, layout.stateLines);
 }
 
@@ -304,9 +306,11 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
     const std::vector<std::string> names = servicesUsed(scene.after);
     const auto services =
         static_cast<std::size_t>(view.reserved.atLeast(static_cast<double>(names.size())));
+    const auto layOutIn = [=, isFrame = view.needs.still](const Rect& area) {
+        return layOutCluster(scene, area, services, isFrame);
+    };
     const auto draw = [=](Figure& figure, const Rect& area) {
-        ClusterLayout layout = layOutCluster(scene, area, services, view.needs.still);
-        layout.graph.isBlank = view.needs.blanks;
+        ClusterLayout layout = layOutIn(area);
         describeLinks(layout, scene.after);
         drawGraph(figure, layout.graph, clusterTraffic(moment, layout), [&] {
             addNodes(figure, scene, layout);
@@ -315,11 +319,8 @@ Panel clusterPanel(const Moment& moment, const ViewState& view) {
                 addService(figure, scene, names[i], layout.graph.nodes[layout.serviceIndex(i)]);
         });
     };
-    const Size minimum{view.needs.still ? halfSlideFrameWidth : 410,
-                       scene.after.nodes.size() <= 3 ? 240.0 : 340.0};
-    const auto scaleIn = [&](const Rect& area) {
-        return layOutCluster(scene, area, services, view.needs.still).graph.scale;
-    };
+    const Size minimum{halfSlideFrameWidth, scene.after.nodes.size() <= 3 ? 240.0 : 340.0};
+    const auto scaleIn = [&](const Rect& area) { return layOutIn(area).graph.scale; };
     // A few nodes need little room, so they are enlarged sooner.
     constexpr Size smallCluster{540, 290};
     constexpr Size largeCluster{540, 470};

@@ -29,9 +29,7 @@ Diagram maelstromDiagram(const Moment& moment, const ViewState& view) {
     const Scene scene(moment);
     Diagram diagram{"The nodes have not started yet.",
                     describeCluster(scene),
-                    {clusterPanel(moment, view), stepPanel(scene, view), historyPanel(scene)}};
-    if (view.needs.still) diagram.panels[1].kind = diagram.panels[2].kind = PanelKind::extra;
-    adaptToView(diagram, view);
+                    {clusterPanel(moment, view), stepPanel(scene), historyPanel(scene)}};
     return diagram;
 }
 
@@ -97,7 +95,7 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {std::string(stateFact), std::string(statusFact), "stdin", "stdout",
                                 "stderr", "error"},
                  .editor = {.addLabel = "Add a node"},
-                 .drawsBlanks = true});
+                 .framePanels = {"cluster"}});
 }
 
 }  // namespace lockstep::figures::maelstrom

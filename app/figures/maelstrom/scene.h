@@ -52,7 +52,7 @@ ClusterLayout layOutCluster(const Scene& scene, const Rect& area, std::size_t se
 GraphTraffic clusterTraffic(const Moment& moment, const ClusterLayout& layout);
 
 Panel clusterPanel(const Moment& moment, const ViewState& view);
-Panel stepPanel(const Scene& scene, const ViewState& view);
+Panel stepPanel(const Scene& scene);
 Panel historyPanel(const Scene& scene);
 
 // "starting", "down" or "failed"; empty while the node is running.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/message.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/card.h"
 #include "figures/kit/still_panel.h"
 #include "figures/maelstrom/scene.h"
@@ -291,18 +292,19 @@ void drawStep(Figure& figure, const Scene& scene, Rect area) {
 
 }  // namespace
 
-Panel stepPanel(const Scene& scene, const ViewState& view) {
+Panel stepPanel(const Scene& scene) {
     const protocol::World& world = scene.after;
     // Only a recording can end. The space is always reserved so that nothing moves when it does.
     const double note =
         world.settings.program == protocol::Program::own ? sectionTitleHeight + 2 : 0;
     const double height = minStepHeight + note + failureHeight(world, minStepWidth);
-    return {"step",
-            {{Dock::right, {minStepWidth, height + 3 * textLine}, {340, height + 10 * textLine}},
-             {Dock::bottom, {minStepWidth, height}, {340, height + 6 * textLine}}},
-            // Even the number of lines is an answer.
-            view.needs.blanks ? blankArea("step") : drawWith(drawStep, scene),
-            world.hasFailed() ? PanelKind::essential : PanelKind::optional};
+    // Even the number of lines is an answer.
+    return emptyOnWorksheet(
+        {"step",
+         {{Dock::right, {minStepWidth, height + 3 * textLine}, {340, height + 10 * textLine}},
+          {Dock::bottom, {minStepWidth, height}, {340, height + 6 * textLine}}},
+         drawWith(drawStep, scene),
+         world.hasFailed() ? PanelKind::essential : PanelKind::optional});
 }
 
 }  // namespace lockstep::figures::maelstrom

@@ -49,14 +49,10 @@ std::string descriptionOf(const shop::World& world) {
            (world.alerts.page.firing ? "firing." : "quiet.");
 }
 
-std::vector<Panel> recordedPanels(const Step& step, shop::RequestNumber request, Panel trace,
-                                  PanelKind summaryKind) {
-    if (trace.placements.empty()) trace.placements = {{Dock::center, {372, 220}, {700, 340}}};
+std::vector<Panel> recordedPanels(const Step& step, shop::RequestNumber request, Panel trace) {
+    trace.placements = {{Dock::center, {372, 220}, {700, 340}}};
     if (request == 0 || !needsOverview(step.after)) return {std::move(trace)};
-    return {{"summary",
-             {{Dock::top, {372, 16}}},
-             drawWith(addSummary, std::cref(step.after)),
-             summaryKind},
+    return {{"summary", {{Dock::top, {372, 16}}}, drawWith(addSummary, std::cref(step.after))},
             {"overview",
              {{Dock::top, {560, 110}, {868, 160}}},
              [step, request](Figure& figure, const Rect& area) {
@@ -87,11 +83,7 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
     const auto drawLog = [&world, request](Figure& figure, const Rect& area) {
         if (request != 0) addLog(figure, world, tracedRequest(world, request), area);
     };
-    const auto drawAlerts = [&world, isBlank = view.needs.blanks](Figure& figure,
-                                                                  const Rect& area) {
-        addAlerts(figure, world, isBlank, area);
-    };
-    if (trace.placements.empty()) trace.placements = {{Dock::center, {340, 152}, {600, 200}}};
+    trace.placements = {{Dock::center, {340, 152}, {600, 200}}};
     trace.kind = essentialIf(aboutTrace);
     const auto buckets = static_cast<double>(world.services[0].shown.buckets().size());
     const double bars = 50 + minTableRow * buckets;
@@ -99,34 +91,31 @@ std::vector<Panel> simulatedPanels(const Moment& moment, shop::RequestNumber req
                       {{Dock::bottom, {340, 72}, {600, 84}}},
                       drawWith(addScore, std::cref(world)),
                       aboutAlerts ? PanelKind::essential : PanelKind::extra};
-    std::vector<Panel> panels{{"services",
-                               {{Dock::top, {372, 160}, {680, 224}}},
-                               drawGraph,
-                               view.needs.still ? PanelKind::extra : essentialIf(!aboutClocks)},
-                              std::move(trace),
-                              {"histogram",
-                               {{Dock::right, {240, bars}, {250, bars + 6 * buckets}},
-                                {Dock::center, {340, bars}, {600, bars + 14 * buckets}}},
-                               drawWith(addHistogram, std::cref(world)),
-                               essentialIf(aboutBuckets)},
-                              {"alerts",
-                               {{Dock::right, {270, 91}}, {Dock::center, {340, 91}, {600, 116}}},
-                               drawAlerts,
-                               essentialIf(aboutAlerts)},
-                              {"budget",
-                               {{Dock::right, {240, 46}}, {Dock::bottom, {340, 46}, {600, 64}}},
-                               drawWith(addBudget, std::cref(world)),
-                               PanelKind::optional},
-                              aboutAlerts
-                                  ? score
-                                  : Panel{"log",
-                                          {{Dock::bottom, {340, 72}}, {Dock::center, {340, 72}}},
-                                          drawLog,
-                                          essentialIf(aboutClocks)},
-                              {"faults",
-                               {{Dock::bottom, {340, 18}}},
-                               drawWith(addFaults, std::cref(world)),
-                               PanelKind::optional}};
+    std::vector<Panel> panels{
+        {"services", {{Dock::top, {372, 160}, {680, 224}}}, drawGraph, essentialIf(!aboutClocks)},
+        std::move(trace),
+        {"histogram",
+         {{Dock::right, {240, bars}, {250, bars + 6 * buckets}},
+          {Dock::center, {340, bars}, {600, bars + 14 * buckets}}},
+         drawWith(addHistogram, std::cref(world)),
+         essentialIf(aboutBuckets)},
+        {"alerts",
+         {{Dock::right, {270, 91}}, {Dock::center, {340, 91}, {600, 116}}},
+         drawWith(addAlerts, std::cref(world)),
+         essentialIf(aboutAlerts)},
+        {"budget",
+         {{Dock::right, {240, 46}}, {Dock::bottom, {340, 46}, {600, 64}}},
+         drawWith(addBudget, std::cref(world)),
+         PanelKind::optional},
+        aboutAlerts ? score
+                    : Panel{"log",
+                            {{Dock::bottom, {340, 72}}, {Dock::center, {340, 72}}},
+                            drawLog,
+                            essentialIf(aboutClocks)},
+        {"faults",
+         {{Dock::bottom, {340, 18}}},
+         drawWith(addFaults, std::cref(world)),
+         PanelKind::optional}};
     if (!aboutAlerts && hasScore) panels.push_back(score);
     return panels;
 }
@@ -145,17 +134,21 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
         if (item.kind() != "span" && item.kind() != "branch") return {};
         return world.setup->name(world.span(static_cast<shop::SpanNumber>(*item.number())).service);
     });
-    if (view.needs.still) trace.placements = {{Dock::center, {320, 152}, {560, 220}}};
-    trace.frame.legend = {{"critical-path",
-                           view.needs.blanks ? "shade the critical path" : "critical path",
-                           shapeIcon(Box{around({}, {18, 10})}, filled(Ink::accent))}};
+    const Icon path = shapeIcon(Box{around({}, {18, 10})}, filled(Ink::accent));
+    trace.frame.legend = {{"critical-path", "critical path", path}};
+    trace.frame.worksheetLegend = {{"critical-path", "shade the critical path", path}};
     const bool isRecorded = step.after.isRecorded();
-    Diagram result{
-        isRecorded ? "No span has started yet." : "No requests yet.", descriptionOf(step.after),
-        isRecorded ? recordedPanels(step, request, std::move(trace),
-                                    view.needs.still ? PanelKind::extra : PanelKind::essential)
-                   : simulatedPanels(moment, request, std::move(trace), view)};
-    adaptToView(result, view);
+    Diagram result{isRecorded ? "No span has started yet." : "No requests yet.",
+                   descriptionOf(step.after),
+                   isRecorded ? recordedPanels(step, request, std::move(trace))
+                              : simulatedPanels(moment, request, std::move(trace), view)};
+    if (view.needs.still) {
+        // A new figure is about the trace, or about the run's other subject.
+        for (Panel& panel : result.panels) {
+            if (panel.name == "services" || panel.name == "summary") panel.kind = PanelKind::extra;
+            if (panel.name == "trace") panel.placements = {{Dock::center, {320, 152}, {560, 220}}};
+        }
+    }
     return result;
 }
 
@@ -217,7 +210,6 @@ void addTo(FigureCatalog& catalog) {
                  .isImported = isImported,
                  .stateFacts = {"took.REQUEST", "log.REQUEST", "SERVER.PERCENTILE", "budget",
                                 "page", "ticket"},
-                 .drawsBlanks = true,
                  .followsClock = true,
                  .notation = {"details"}});
 }

@@ -73,7 +73,7 @@ void addLog(Figure& figure, const shop::World& world, shop::RequestNumber reques
 // The front service's latency histogram, with its true and estimated 95th percentile.
 void addHistogram(Figure& figure, const shop::World& world, const Rect& area);
 // The paging rule, the numbers that it compares, and whether the alerts are firing.
-void addAlerts(Figure& figure, const shop::World& world, bool isBlank, const Rect& area);
+void addAlerts(Figure& figure, const shop::World& world, const Rect& area);
 void addBudget(Figure& figure, const shop::World& world, const Rect& area);
 // How the alert performed in its test.
 void addScore(Figure& figure, const shop::World& world, const Rect& area);

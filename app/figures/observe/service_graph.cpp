@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/node_graph.h"
 #include "figures/kit/server_graph.h"
 #include "figures/observe/scene.h"
@@ -101,14 +102,13 @@ public:
         : figure_(figure),
           step_(step),
           world_(step.after),
-          request_(view.needs.blanks ? 0 : request),
+          request_(request),
           showsTiming_(showsTiming),
           showsDetails_(!view.hides("details")) {
         const double radius = std::clamp(
             std::min(area.width / 14, (area.height - 2 * pillSpace - 16) / 4), 27.5, 48.0);
         graph_ = graphOf(world_, area, radius);
         graph_.isFrame = view.needs.still;
-        graph_.isBlank = view.needs.blanks;
         // The user can always reach the front service.
         graph_.nodes.push_back({"users",
                                 step.label("User"),
@@ -124,7 +124,7 @@ public:
             decorateCall(a, b, link);
         };
         placeServices(graph_);
-        if (!view.needs.blanks) readStatus();
+        readStatus();
     }
 
     void draw(const Moment& moment) {
@@ -179,6 +179,7 @@ private:
         mark.role = Role::note;
         mark.lit = world_.requests.size() != step_.before.requests.size();
         if (request) {
+            const Answers answers(mark.parts);
             const std::string time = spanTime(request->ended - request->began);
             const Phrase label = request->open ? "waiting"
                                  : request->failed
@@ -266,7 +267,7 @@ private:
         const bool hasEnded = !isBusy && status.span && !status.span->open;
         GraphNode node = shapeOf(id.index);
         node.isDown = !world_.cluster.up(id);
-        node.state = isBusy ? "waiting" : graph_.isBlank ? "" : "idle";
+        node.state = isBusy ? "waiting" : "idle";
         if (status.working > 0) std::tie(node.state, node.ink) = std::pair("working", Ink::request);
         if (hasEnded)
             std::tie(node.state, node.ink) =
@@ -277,7 +278,18 @@ private:
         mark.lit = step_.before.at(id) != world_.at(id);
         if (!isBusy && !hasEnded) mark.get("body").style.fill = Ink::panel;
         const double side = gridPlaces[id.index].y < 0 ? -1 : 1;
+        const std::size_t note = mark.parts.size();
         addNote(mark, id, {0, side * (node.radius + 11)});
+        // A worksheet has the service and what distorts its spans, without what it is doing.
+        Figure idle;
+        addNode(idle, {},
+                {node.center, node.radius, node.name, node.isDown ? "down" : "", Ink::follower,
+                 node.isDown},
+                {});
+        mark.isAnswer = true;
+        mark.blanks = idle.marks.front().parts;
+        if (world_.at(id).offset != Duration{} || !world_.at(id).propagates)
+            mark.blanks.append_range(std::span(mark.parts).subspan(note));
     }
 
     // One pill per service. What distorts its spans matters more than its timing.
@@ -293,7 +305,7 @@ private:
             addPill(mark, "note", "clock " + signedTime(service.offset), at, Ink::candidate);
         } else if (!service.propagates) {
             addPill(mark, "note", "drops header", at, Ink::candidate);
-        } else if (!showsTiming_ && !graph_.isBlank && service.errors > 0 && service.failed > 0) {
+        } else if (!showsTiming_ && service.errors > 0 && service.failed > 0) {
             addPill(mark, "note", text::count(service.failed, "error"), at, Ink::no,
                     "SERVER.errors");
         } else if (requests > 1) {

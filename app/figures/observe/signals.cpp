@@ -182,7 +182,7 @@ void addHistogram(Figure& figure, const shop::World& world, const Rect& area) {
                    footerHeight});
 }
 
-void addAlerts(Figure& figure, const shop::World& world, bool isBlank, const Rect& area) {
+void addAlerts(Figure& figure, const shop::World& world, const Rect& area) {
     constexpr double stateWidth = 96;
     const bool isWide = area.width > 440;
     std::string rule = ruleText(world.alerting, isWide);
@@ -190,8 +190,7 @@ void addAlerts(Figure& figure, const shop::World& world, bool isBlank, const Rec
     addCard(addMark(figure, "rule", Role::note, Layer::backdrop, {}, rule + '.'), area, rule);
     const Rect body{area.x + 4, area.y + cardTitleHeight, area.width - 4 - stateWidth,
                     area.height - cardTitleHeight - 3};
-    ValueTable windows = alertWindows(world, isWide);
-    windows.isBlank = isBlank;
+    const ValueTable windows = alertWindows(world, isWide);
     const double height = maxTableRow * static_cast<double>(windows.rows.size());
     addTable(figure, windows, around(body.center(), {body.width, std::min(body.height, height)}));
     // A threshold alert never opens a ticket.

@@ -247,13 +247,13 @@ Panel ballotsPanel(const Moment& moment, const SharedAttempts& attempts, const V
     // It goes beside the cluster only in a window that is wide enough for both to be readable.
     constexpr double minWidthBeside = 640;
     const auto& world = moment.after->as<protocol::World>();
-    const auto draw = [&world, moment, attempts, edits = view.edits, isFrame = view.needs.still](
-                          Figure& figure, const Rect& area) {
+    const auto draw = [&world, moment, attempts, edits = view.edits](Figure& figure,
+                                                                     const Rect& area) {
         SequenceStyle style = sequenceStyle();
         style.isDetailed = false;
         const Step count = std::min(moment.step, eventsToList(area.width));
         Sequence sequence = readSequence(moment, moment.step - count + 1, moment.step, style);
-        sequence.groupLanes(world.cluster, isFrame);
+        sequence.groupLanes(world.cluster, false);
         editSequence(sequence, edits.get());
         // Beside the cluster, which has the current state, it shows only the events that fit.
         if (!findMark(figure, sequence.lanes[sequence.rows.front()].id.key())) {

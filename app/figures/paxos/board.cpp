@@ -6,6 +6,7 @@
 
 #include "drawing/hatch.h"
 #include "figures/controls.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/still_panel.h"
@@ -36,8 +37,7 @@ public:
           world_(scene.world),
           board_(scene.board),
           layout_(scene.layout),
-          before_(StepOf<protocol::World>(scene.moment).before),
-          isBlank_(scene.view.needs.blanks) {
+          before_(StepOf<protocol::World>(scene.moment).before) {
         for (const protocol::Proposer& one : world_.proposers)
             if (!one.ballot.none() && (!latest_ || one.ballot > latest_->ballot)) latest_ = &one;
     }
@@ -51,9 +51,10 @@ public:
             addLearner(learner);
         for (std::size_t column = 0; column < board_.columns.size(); ++column) {
             if (scene_.showsBallots()) addHeading(column);
-            if (!isBlank_) addVerdict(column);
+            addVerdict(column);
         }
-        if (world_.dials.multi && !isBlank_) addSlotTabs();
+        const Answers answers(figure_.marks);
+        if (world_.dials.multi) addSlotTabs();
     }
 
 private:
@@ -73,8 +74,7 @@ private:
         if (node.isDown && !node.isHexagon && node.radius >= 26) node.state = "down";
         const ItemId id =
             isTaken ? ItemId("board", "role", protocol::textOf(world_, role)) : server;
-        Mark& mark =
-            addNode(figure_, id, node, isBlank_ ? Phrase(label + '.') : sentenceOf(world_, role));
+        Mark& mark = addNode(figure_, id, node, sentenceOf(world_, role));
         if (isTaken) mark.of = server;
         if (!isNamedBeside) return mark;
         std::erase_if(mark.parts, [](const Part& part) { return part.key == "name"; });
@@ -95,7 +95,6 @@ private:
         GraphNode node{layout_.proposer(proposer.number), radius, {}};
         node.isHexagon = true;
         Mark& mark = addServer(proposer, node);
-        if (isBlank_) return;
         if (proposer.retry.running)
             addTimerBadge(mark, radius, countdownOf(proposer.retry), Ink::muted);
         if (world_.up(proposer.server)) addWish(proposer, node.center - Point{0, radius + 14});
@@ -142,7 +141,8 @@ private:
         const Symbol value = learner.learned(board_.slot);
         GraphNode node{layout_.learner(learner.number), layout_.learnerRadius, {}};
         addServer(learner, node);
-        if (value == Symbol::none || isBlank_) return;
+        if (value == Symbol::none) return;
+        const Answers answers(figure_.marks);
         ValueChip chip = chipOf(world_, value, learnedFact);
         chip.text = elided(chip.text, 46, size::small, Weight::bold);
         addValueChip(
@@ -151,11 +151,9 @@ private:
             "value", chip, {});
     }
 
-    // Whether this acceptor's vote is the one that the latest ballot has to follow. A frame has no
-    // glow to show that with.
+    // Whether this acceptor's vote is the one that the latest ballot has to follow.
     bool isDecisive(const protocol::Acceptor& acceptor) const {
-        if (scene_.view.needs.still || !latest_ || !latest_->promises.contains(acceptor.server))
-            return false;
+        if (!latest_ || !latest_->promises.contains(acceptor.server)) return false;
         const protocol::Vote& reported = latest_->reported[board_.slot];
         if (reported.none()) return false;
         const BoardCell& cell =
@@ -178,8 +176,11 @@ private:
         Mark& row = addMark(figure_, {"board", "row", protocol::textOf(world_, acceptor)},
                             Role::decoration, Layer::backdrop, center);
         row.add("band", band, filled(Ink::line)).style.opacity = 0.3;
-        if (isDecisive(acceptor))
-            row.add("overlap", band, filled(Ink::lit)).reveals = quorumFact(Reply::promise);
+        if (isDecisive(acceptor)) {
+            Part& overlap = row.add("overlap", band, filled(Ink::lit));
+            overlap.reveals = quorumFact(Reply::promise);
+            overlap.role = PartRole::emphasis;
+        }
         const protocol::Vote& vote = acceptor.accepted[board_.slot];
         const Phrase stored = roleLabel(world_, acceptor) + " stores: promised " +
                               revealing(promisedFact, plainBallot(world_, acceptor.promised), "?") +
@@ -190,7 +191,7 @@ private:
                                                           plainBallot(world_, vote.ballot),
                                         "?");
         Mark& server = addServer(acceptor, {center, layout_.acceptorRadius, {}});
-        if (!isBlank_) server.tip = stored;
+        server.tip = stored;
         for (std::size_t column = 0; column < board_.columns.size(); ++column)
             addCell(column, acceptor);
         if (!isPointedAt(acceptor)) return;
@@ -231,9 +232,7 @@ private:
         mark.add("answer-area", box, outlined(Ink::panel, Ink::line, 1.2, Dash::dashed));
         std::string_view fact = acceptedFact;
         Phrase state = revealing(fact, " has not voted", "'s cell");
-        if (isBlank_) {
-            state = "'s cell";
-        } else if (cell.state == BoardCell::State::vote) {
+        if (cell.state == BoardCell::State::vote) {
             const ValueChip chip = chipOf(world_, cell.value, {});
             const double fitting = (place.width - 8) / textWidth(chip.text, 1, Weight::bold);
             const double textSize =
@@ -377,7 +376,6 @@ private:
     const Board& board_;
     const BoardLayout& layout_;
     const protocol::World& before_;
-    const bool isBlank_;
     const protocol::Proposer* latest_ = nullptr;  // the one with the highest ballot
 };
 
@@ -407,11 +405,12 @@ Panel boardPanel(const Moment& moment, const ViewState& view, BoardVariant varia
         if (hasBoard(figure)) return;  // in another variant
         // If the cluster is shown too, the messages travel there.
         const ItemId first("server", world.setup->name(serverAt(0)));
-        const bool hasTraffic = !findMark(figure, first.key()) && !view.needs.blanks;
+        const bool hasTraffic = !findMark(figure, first.key());
         const Board board = boardOf(world, shownSlot(world, view));
         const BoardScene scene{moment, world, view, board, {world, board.columns.size(), area},
                                variant};
         BoardPainter(figure, scene).draw();
+        const Answers answers(figure.marks);
         if (hasTraffic) addBoardTraffic(figure, scene);
     };
     const auto rows = static_cast<double>(world.acceptors.size());
@@ -422,12 +421,10 @@ Panel boardPanel(const Moment& moment, const ViewState& view, BoardVariant varia
         std::max(142 + 28 * rows + tabs, 46 * static_cast<double>(world.learners.size()))};
     const Size preferred{std::max(520.0, 1.3 * least.width), std::max(400.0, least.height)};
     constexpr const char* names[] = {"board", "board:votes", "board:rounds"};
-    Panel panel{names[static_cast<std::size_t>(variant)],
-                {{Dock::center, least, preferred}},
-                draw,
-                PanelKind::extra};
-    if (view.needs.still) return stillPanel(std::move(panel));
-    return panel;
+    return {names[static_cast<std::size_t>(variant)],
+            {{Dock::center, least, preferred}},
+            draw,
+            PanelKind::extra};
 }
 
 }  // namespace lockstep::figures::paxos

@@ -37,25 +37,20 @@ Extent extentOf(const AnyWorld& world, const ViewState& view) {
 
 Panel phasesPanel(const protocol::World& world, const Extent& extent,
                   const std::vector<Attempt>& attempts, const ViewState& view) {
-    // A worksheet cannot name the ballots, so frames have a row for each proposer instead.
-    Panel panel = tablePanel("phases",
-                             view.needs.still ? phasesByProposer(world, attempts)
-                                              : recentPhases(world, extent, attempts),
-                             view, view.needs.still ? PanelKind::extra : PanelKind::optional);
+    Panel panel =
+        tablePanel("phases", recentPhases(world, extent, attempts), view, PanelKind::optional);
     panel.placements.erase(panel.placements.begin());  // always below the cluster
-    if (view.needs.still) panel.placements[0].dock = Dock::center;
     return panel;
 }
 
-Panel observerPanel(const Moment& moment, const Extent& extent, const ViewState& view) {
+// The cluster and the slot table show what is chosen, but released lessons name this bar.
+Panel observerPanel(const Moment& moment, PanelKind kind) {
+    return {
+        "observer", {{Dock::bottom, {360, 26}, {360, 30}}}, drawWith(addObserver, moment), kind};
+}
+
+Panel chosenPanel(const Moment& moment, const Extent& extent, const ViewState& view) {
     const auto& world = moment.after->as<protocol::World>();
-    if (!view.needs.still) {
-        // The cluster and the slot table show what is chosen, but released lessons name this bar.
-        return {"observer",
-                {{Dock::bottom, {360, 26}, {360, 30}}},
-                drawWith(addObserver, moment),
-                PanelKind::extra};
-    }
     Table table = world.dials.multi ? slotTable(moment, extent) : chosenTable(world, extent);
     table.rows = {{"observer", "Chosen", table.rows[0].cells}};
     table.legend.clear();
@@ -74,33 +69,41 @@ Diagram paxosDiagram(const Moment& moment, const ViewState& view) {
                     describe(world),
                     {tierGraphPanel("cluster", cluster, moment, view)}};
     std::vector<Panel>& panels = diagram.panels;
-    if (!view.needs.miniature) panels.push_back(boardPanel(moment, view, BoardVariant::plain));
-    if (!view.needs.miniature && !view.needs.still)
-        for (const BoardVariant variant : {BoardVariant::votes, BoardVariant::rounds})
-            panels.push_back(boardPanel(moment, view, variant));
-    if (world.dials.multi) {
-        // A new figure shows only the slots.
-        if (view.needs.still) panels[0].kind = PanelKind::optional;
-        panels.push_back(tablePanel("slots", slotTable(moment, extent), view,
-                                    view.needs.still ? PanelKind::essential : PanelKind::table));
-    }
+    const auto addSlots = [&](PanelKind kind) {
+        if (world.dials.multi)
+            panels.push_back(tablePanel("slots", slotTable(moment, extent), view, kind));
+    };
     if (view.needs.miniature) {
+        addSlots(PanelKind::table);
         panels.push_back(tablePanel("compact", phasesByProposer(world, *attempts), view));
         panels.push_back(tablePanel("compact", recentPhases(world, extent, *attempts), view));
         panels.push_back(tablePanel("acceptors", acceptorTable(world, extent, *cluster), view,
                                     PanelKind::table));
-        panels.push_back(observerPanel(moment, extent, view));
-        panels.back().kind = PanelKind::optional;
+        panels.push_back(observerPanel(moment, PanelKind::optional));
         return diagram;
     }
-    panels.push_back(phasesPanel(world, extent, *attempts, view));
-    panels.push_back(observerPanel(moment, extent, view));
-    panels.push_back(view.needs.still
-                         ? sequencePanel("ballots",
-                                         readStory(moment, 0, sequenceStyle(), view.edits.get()),
-                                         view)
-                         : ballotsPanel(moment, attempts, view));
-    if (view.needs.still) panels.back().kind = PanelKind::extra;
+    panels.push_back(boardPanel(moment, view, BoardVariant::plain));
+    if (view.needs.still) {
+        // A new figure of Multi-Paxos shows only the slots.
+        if (world.dials.multi) panels[0].kind = PanelKind::optional;
+        addSlots(PanelKind::essential);
+        // A worksheet cannot name the ballots, so there is a row for each proposer instead.
+        Panel& phases =
+            panels.emplace_back(tablePanel("phases", phasesByProposer(world, *attempts), view));
+        phases.placements = {phases.placements.back()};
+        phases.placements[0].dock = Dock::center;
+        panels.push_back(chosenPanel(moment, extent, view));
+        panels.push_back(sequencePanel(
+            "ballots", readStory(moment, 0, sequenceStyle(), view.edits.get()), view));
+        panels.back().kind = PanelKind::extra;
+    } else {
+        for (const BoardVariant variant : {BoardVariant::votes, BoardVariant::rounds})
+            panels.push_back(boardPanel(moment, view, variant));
+        addSlots(PanelKind::table);
+        panels.push_back(phasesPanel(world, extent, *attempts, view));
+        panels.push_back(observerPanel(moment, PanelKind::extra));
+        panels.push_back(ballotsPanel(moment, attempts, view));
+    }
     panels.push_back(tablePanel("acceptors", acceptorTable(world, extent, *cluster), view));
     panels.push_back(ballotQuorumsPanel(world, *attempts, view));
     const ObserverWords observer = observerWords(world);
@@ -172,7 +175,6 @@ void addTo(FigureCatalog& catalog) {
           countFact(Reply::promise), countFact(Reply::acceptance)})
         topic.stateFacts.emplace_back(fact);
     topic.notation = {ballotNotation, promiseNotation};
-    topic.drawsBlanks = true;
     topic.editor = editor();
     catalog.add(std::move(topic));
 }

@@ -29,7 +29,7 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     Diagram diagram{"No requests yet.", descriptionOf(world), {}, "at " + shortTime(moment.time)};
     if (world.runsCalls()) diagram.panels.push_back(callsPanel(moment, view));
     if (world.runsQueue()) diagram.panels.push_back(queuePanel(moment, view));
-    if (!world.runsCalls()) diagram.panels.push_back(logPanel(settled, view));
+    if (!world.runsCalls()) diagram.panels.push_back(logPanel(settled));
     diagram.panels.push_back(totalsPanel(settled.after->as<core::World>(), view));
     if (view.needs.still && world.runsQueue()) diagram.panels.push_back(messagesPanel(world, view));
     return diagram;
@@ -148,7 +148,6 @@ void addTo(FigureCatalog& catalog) {
                                 "SERVER.message", "SERVER.threads"},
                  .editor = {.addLabel = addConsumerLabel, .countSetting = "consumers"},
                  .framePanels = {"queue"},
-                 .drawsBlanks = true,
                  .timeStep = timeStep,
                  .followsClock = true});
 }

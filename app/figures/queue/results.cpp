@@ -2,6 +2,7 @@
 // Optional panels with results: the latest messages to finish, and totals.
 #include <fmt/format.h>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/recent.h"
 #include "figures/kit/still_panel.h"
 #include "figures/queue/scene.h"
@@ -158,15 +159,15 @@ void addSenderNotes(Station& sender, const core::World& world, const core::Answe
                     text::noun(*rate == 1'000'000 ? 1 : 2, noun) + "/s");
 }
 
-Panel logPanel(const Moment& moment, const ViewState& view) {
-    return {"log",
-            {{Dock::bottom, {415, 44}, {415, 48}}},
-            view.needs.blanks ? blankArea("log") : drawWith(drawLog, moment),
-            PanelKind::optional};
+Panel logPanel(const Moment& moment) {
+    return emptyOnWorksheet({"log",
+                             {{Dock::bottom, {415, 44}, {415, 48}}},
+                             drawWith(drawLog, moment),
+                             PanelKind::optional});
 }
 
 Panel totalsPanel(const core::World& world, const ViewState& view) {
-    if (view.needs.still) return valuesPanel("totals", "", frameTotals(world), view);
+    if (view.needs.still) return valuesPanel("totals", "", frameTotals(world));
     constexpr double width = 415;
     constexpr double rowGap = 4;
     if (world.runsCalls() && world.runsQueue()) {

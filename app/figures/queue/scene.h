@@ -19,7 +19,7 @@ Hops callHops(const Events& events, const core::World& world);
 Panel queuePanel(const Moment& moment, const ViewState& view);
 Hops messageHops(const Events& events, const core::World& world);
 // The latest messages to finish, in the order in which they did.
-Panel logPanel(const Moment& moment, const ViewState& view);
+Panel logPanel(const Moment& moment);
 Panel totalsPanel(const core::World& world, const ViewState& view);
 // The queue and its consumers as a table, for frames of the figure builder.
 Panel messagesPanel(const core::World& world, const ViewState& view);

@@ -107,7 +107,7 @@ Diagram raftFrame(Panel cluster, const Scene& scene, const ViewState& view) {
                       tablePanel("commands", logTable(scene, true), view),
                       tablePanel("variables", variablesTable(scene), view),
                       tablePanel("progress", progressTable(scene), view),
-                      statesPanel(scene, view),
+                      statesPanel(scene),
                       electionQuorumsPanel(scene, view)};
     // The commands panel includes everything in the logs panel.
     if (std::count(view.framePanels.begin(), view.framePanels.end(), "commands") > 0)
@@ -147,7 +147,7 @@ Diagram raftDiagram(const Moment& moment, const ViewState& view) {
             describe(scene.after),
             {cluster, liveLogsPanel(logs, view),
              stillServerGraphPanel("cluster", servers, moment, view),
-             stillTablePanel("logs", logTable(scene, false), view), statesPanel(scene, view),
+             stillTablePanel("logs", logTable(scene, false), view), statesPanel(scene),
              electionQuorumsPanel(scene, view), indexesPanel(scene, view)}};
 }
 
@@ -204,7 +204,6 @@ void addTo(FigureCatalog& catalog) {
          {roleFact, termFact, votedFact, logFact, termsFact, commitFact, appliedFact, storeFact,
           snapshotFact, configFact, matchFact, nextFact})
         topic.stateFacts.emplace_back(fact);
-    topic.drawsBlanks = true;
     topic.notation = {notation::term, notation::log, notation::timer, notation::tally};
     topic.editor = editor();
     catalog.add(std::move(topic));

@@ -66,7 +66,7 @@ Table variablesTable(const Scene& scene);
 // The newest leader's nextIndex and matchIndex.
 Table progressTable(const Scene& scene);
 
-Panel statesPanel(const Scene& scene, const ViewState& view);
+Panel statesPanel(const Scene& scene);
 // Compares the voters in the latest election with the holders of the last committed entry, or, if
 // nothing is committed, with the voters of a rival.
 Panel electionQuorumsPanel(const Scene& scene, const ViewState& view);

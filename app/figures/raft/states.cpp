@@ -18,7 +18,7 @@ Phrase serversInRole(const Scene& scene, Look look) {
 
 }  // namespace
 
-Panel statesPanel(const Scene& scene, const ViewState& view) {
+Panel statesPanel(const Scene& scene) {
     const protocol::World& world = scene.after;
     StateMachine machine;
     const auto addState = [&](const char* id, const char* name, Look look) {
@@ -54,7 +54,7 @@ Panel statesPanel(const Scene& scene, const ViewState& view) {
     if (!world.has(protocol::Flaw::ignoresNewerTerm)) reasons.emplace_back("finds a higher term");
     if (world.dials.checkQuorum) reasons.emplace_back("loses its quorum");
     if (!reasons.empty()) connect("step-down", leader, follower, text::join(reasons, " or "));
-    return stateMachinePanel("states", std::move(machine), view);
+    return stateMachinePanel("states", std::move(machine));
 }
 
 }  // namespace lockstep::figures::raft

@@ -2,6 +2,7 @@
 // Layers that retry each other, as a tree: each attempt by one layer is a whole call for the next.
 #include <algorithm>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/still_panel.h"
 #include "figures/retry/scene.h"
 
@@ -38,10 +39,10 @@ void addLevel(Mark& mark, Mark& edges, const Level& level, const Level* above, c
     }
 }
 
-void addTree(Figure& figure, const Scene& scene, bool isBlank, const Rect& area) {
+void addTree(Figure& figure, const Scene& scene, const Rect& area) {
     const core::Settings& settings = scene.world.settings;
-    const auto made = static_cast<std::uint64_t>(
-        isBlank || !scene.latest() ? 0 : scene.latest()->attempts.rbegin()->first);
+    const auto made =
+        static_cast<std::uint64_t>(!scene.latest() ? 0 : scene.latest()->attempts.rbegin()->first);
     addCard(
         addMark(figure, "layers", Role::note, Layer::backdrop, {},
                 "Each attempt by one layer starts a new series of attempts in the layer below."),
@@ -68,30 +69,32 @@ void addTree(Figure& figure, const Scene& scene, bool isBlank, const Rect& area)
                                              : text::grouped(received) + " incoming");
         Mark& mark = addMark(figure, {"level", depth + 1}, Role::note, Layer::nodes, {},
                              scene.layerLabel(depth) + ": " + count);
-        // Before the first call, the shape of the tree would answer how many attempts it makes.
-        if (level.count <= maxTreeNodes && (made > 0 || depth == 0))
-            addLevel(mark, edges, level, depth > 0 ? &levels[depth - 1] : nullptr, tree, made);
-        if (level.count > maxTreeNodes && made > 0)
-            addMeter(mark, {static_cast<double>(received) / static_cast<double>(level.count)},
-                     {tree.x, level.y - 4, tree.width, 8});
+        {
+            const Answers answers(mark.parts);
+            // Before the first call, the shape of the tree would answer how many attempts it makes.
+            if (level.count <= maxTreeNodes && (made > 0 || depth == 0))
+                addLevel(mark, edges, level, depth > 0 ? &levels[depth - 1] : nullptr, tree, made);
+            if (level.count > maxTreeNodes && made > 0)
+                addMeter(mark, {static_cast<double>(received) / static_cast<double>(level.count)},
+                         {tree.x, level.y - 4, tree.width, 8});
+        }
         mark.label("name", scene.layerLabel(depth), {area.x + 8, level.y - 7}, size::label,
                    Weight::bold, Ink::text, Anchor::start);
         mark.label("count", count, {area.x + 8, level.y + 7}, size::small, Weight::medium,
                    Ink::request, Anchor::start);
     }
+    edges.isAnswer = true;
     figure.marks.push_back(std::move(edges));
 }
 
 }  // namespace
 
-Panel layerTreePanel(const SharedScene& scene, bool isBlank) {
+Panel layerTreePanel(const SharedScene& scene) {
     const double height = 42 + 30.0 * scene->world.settings.layers;
-    const DrawPanel draw = [=](Figure& figure, const Rect& area) {
-        addTree(figure, *scene, isBlank, area);
-    };
+    const DrawPanel draw = [=](Figure& figure, const Rect& area) { addTree(figure, *scene, area); };
     return {"layers",
             {{Dock::center, {360, height}, {600, 190}}, {Dock::right, {360, height}, {400, 190}}},
-            isBlank ? withoutFacts(draw) : draw,
+            draw,
             PanelKind::optional};
 }
 

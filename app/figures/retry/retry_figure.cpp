@@ -71,8 +71,7 @@ Diagram retryDiagram(const Moment& moment, const ViewState& view) {
         }
         return diagram;
     }
-    if (world.settings.layers > 1)
-        diagram.panels.push_back(layerTreePanel(scene, view.needs.blanks));
+    if (world.settings.layers > 1) diagram.panels.push_back(layerTreePanel(scene));
     if (view.needs.still) diagram.panels.push_back(attemptsPanel(*scene, view));
     return diagram;
 }
@@ -151,7 +150,6 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens",
                                 "budget-left", "dependency"},
                  .framePanels = {"timeline"},
-                 .drawsBlanks = true,
                  .measureFrame = measureFrame,
                  .timeStep = timeStep,
                  .followsClock = true});

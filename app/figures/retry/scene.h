@@ -82,7 +82,7 @@ void addResult(Mark& mark, const std::string& key, Result result, Point center, 
 // `scene` lags behind `moment` while the tokens of a slow step travel.
 Panel graphPanel(const Moment& moment, const ViewState& view, const Scene& scene);
 Hops hopsOf(const Events& events, const core::World& world);
-Panel layerTreePanel(const SharedScene& scene, bool isBlank);
+Panel layerTreePanel(const SharedScene& scene);
 // Each recent call with its attempts and backoffs, to scale.
 Panel timelinePanel(const SharedScene& scene, const ViewState& view);
 // The length of its time axis.

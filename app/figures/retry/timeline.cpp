@@ -445,11 +445,11 @@ Panel timelinePanel(const SharedScene& scene, const ViewState& view) {
         if (drawsRates(scene->world)) return addLoadChart(figure, *scene, area);
         TimelinePicture(figure, *scene, area).draw();
     };
-    if (view.needs.miniature) return {"timeline", {{Dock::center, {370, 106}, {600, 215}}}, draw};
-    if (!view.needs.still) return {"timeline", {{Dock::center, {370, 180}, {600, 215}}}, draw};
-    Panel panel = stillPanel({"timeline", {{Dock::center, {220, 165}, {560, 215}}}, draw});
-    if (!view.needs.blanks && !drawsRates(scene->world))
-        panel.frame.legend = timelineLegend(*scene);
+    const double height = view.needs.miniature ? 106 : 180;
+    Panel panel{"timeline", {{Dock::center, {370, height}, {600, 215}}}, draw};
+    if (!scene->isFrame) return panel;
+    panel.placements = {{Dock::center, {220, 165}, {560, 215}}};
+    if (!drawsRates(scene->world)) panel.frame.legend = timelineLegend(*scene);
     return panel;
 }
 

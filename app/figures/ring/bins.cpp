@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/card.h"
 #include "figures/kit/graph.h"
 #include "figures/kit/token_flow.h"
@@ -40,6 +41,7 @@ public:
           kind_(kind),
           flow_(scene.view),
           hasCircle_(findMark(figure, "ring") != nullptr),
+          hasHeading_(!scene.isPlain && !scene.view.needs.still),
           fixedSlots_(fixedSlots(scene)) {
         const double slots =
             fixedSlots_.empty() ? slotsFor(scene, bins_.size()) : scene.sizes.serversEver;
@@ -51,7 +53,7 @@ public:
     }
 
     void draw() {
-        addBins(scene_.isPlain ? area_.y : addHeading());
+        addBins(hasHeading_ ? addHeading() : area_.y);
         if (scene_.view.controls && !hasCircle_) addGestures(figure_, scene_, {});
     }
 
@@ -81,13 +83,14 @@ private:
             addBin(i);
             addServer(i);
         }
-        if (scene_.isPlain || (scene_.view.needs.still && !cell_)) addAllBins();
+        if (scene_.isPlain || (!hasHeading_ && !cell_)) addAllBins();
         if (hasAddButton(scene_)) addBinButton(figure_, scene_, rectOf(bins_.size()));
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
+        const Answers answers(figure_.marks);
         if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
-        if (scene_.isLookup && !scene_.view.needs.blanks) addPick(figure_, scene_, row);
-        if (cell_ && !scene_.view.needs.blanks) {
+        if (scene_.isLookup) addPick(figure_, scene_, row);
+        if (cell_) {
             drawChips(figure_, flow_, scene_, {*cell_, hasNames_, hasHashes_, hasCircle_, air_});
         } else {
             flow_.draw(figure_);
@@ -147,7 +150,6 @@ private:
 
     // The title is below the bins, clear of the flights. Returns the y at which those may begin.
     double addHeading() {
-        if (scene_.view.needs.still) return area_.y;
         const bool isAlone = kind_ == BinsKind::alone;
         const std::string ratio = imbalanceText(spreadOf(scene_.placement()));
         const std::string spread = "max / mean = " + ratio;
@@ -211,9 +213,8 @@ private:
         };
         names_ = fitRow(nameOf, Weight::bold);
         notes_ = fitRow([&](const Bin& bin) { return noteTexts(scene_, bin); }, Weight::regular);
-        if (!scene_.view.needs.blanks)
-            counts_ = fitRow([&](const Bin& bin) { return countTexts(bin, bin.keys, true); },
-                             Weight::regular);
+        counts_ = fitRow([&](const Bin& bin) { return countTexts(bin, bin.keys, true); },
+                         Weight::regular);
         const auto isEmpty = [](const std::string& text) { return text.empty(); };
         const bool hasNotes =
             area_.height > 202 || !std::all_of(notes_.texts.begin(), notes_.texts.end(), isEmpty);
@@ -228,14 +229,13 @@ private:
     bool hasCounts() const { return !scene_.isPlain || !hasNames_ || hasReplicas(); }
 
     bool hasReplicas() const {
-        return kind_ != BinsKind::bars && !scene_.view.needs.blanks &&
+        return kind_ != BinsKind::bars && !summary_.replicas.empty() &&
                replicasShown(scene_.world) > 1;
     }
 
     // Before the step, after the keys have flown, or at the end, with room for a chip to slide.
     double fullest() const {
         std::size_t most = 1;
-        if (scene_.view.needs.blanks) return 1;
         for (const double age : {-1.0, scene_.timing.replicate.start, Animation::over})
             for (const ChipCount& count : countChips(scene_, age))
                 most = std::max(most, count.keys + count.replicas);
@@ -252,9 +252,8 @@ private:
             return (bottom_ - top_) / std::ceil(fullest / columns);
         };
         for (const bool hasHashes : {true, false}) {
-            // A live ring shows the hashes itself.
-            if (hasHashes && (scene_.hides("hashes") || (hasCircle_ && !scene_.view.needs.still)))
-                continue;
+            // The ring shows the hashes itself.
+            if (hasHashes && (scene_.hides("hashes") || hasCircle_)) continue;
             double width = 0;
             for (protocol::KeyIndex key = 0; key < scene_.keys().size(); ++key) {
                 const std::string name = scene_.keys().names.name(key);
@@ -291,9 +290,7 @@ private:
     // The scale changes in large steps, so that it seldom does. Frames and the sandbox leave more
     // room, so that even and uneven loads share a scale.
     double barScale() const {
-        const double headroom = scene_.view.needs.still       ? 2
-                                : scene_.view.needs.spareRoom ? 2.25
-                                                              : 0;
+        const double headroom = scene_.view.needs.still || scene_.view.needs.spareRoom ? 2.25 : 0;
         double most = headroom * scene_.sizes.keys / std::max(1.0, double(scene_.size()));
         most = std::max(most, scene_.sizes.largestLoad);
         for (const Bin& bin : bins_)
@@ -313,7 +310,8 @@ private:
                              names_.texts[index] + '.');
         if (bin.index != protocol::noServer) mark.of = {"server", scene_.name(bin.server)};
         mark.add("body", Box{grown(rect, 2), 6}, filled(Ink::panel));
-        if (scene_.view.needs.blanks || (cell_ && !scene_.hidesOwners())) return;
+        if (cell_ && !scene_.hidesOwners()) return;
+        const Answers answers(mark.parts);
         const double scale = barScale() / bin.servers;
         const auto [left, landed] = shareLeftAndLanded();
         const double before = static_cast<double>(bin.keys + bin.lost - bin.gained);
@@ -337,8 +335,7 @@ private:
         Mark& mark = addMark(figure_, idOf(bin.hasLeft() ? "left" : "server", index),
                              isMember ? Role::node : Role::note, Layer::nodes, {xOf(index), 0},
                              names_.texts[index] + (bin.hasLeft() ? " has left." : "."));
-        if (isMember && !scene_.view.needs.blanks)
-            mark.description = describeServer(scene_.world, bin.index);
+        if (isMember) mark.description = describeServer(scene_.world, bin.index);
         mark.lit = bin.gained + bin.lost > 0 || bin.oldSlot != index || oldPitch_ != pitch_;
         // Texts on alternating lines are wider than their slots, and stay inside the panel.
         const auto middleOf = [&](const Row& row, const std::string& text, Weight weight) {
@@ -359,9 +356,8 @@ private:
             mark.add("body", Box{around(middle, {std::max(21.0, width + 8), 21}), 10.5},
                      filled(ink));
         mark.label("name", name, middle, size::small, Weight::bold, hasBody ? ink.on() : ink);
-        if (scene_.view.needs.blanks)
-            return addBlank(mark, "keys",
-                            around({0, counts_.y}, {std::min(40.0, pitch_ - 4), textRow}));
+        addAnswerBox(mark, "keys", around({0, counts_.y}, {std::min(40.0, pitch_ - 4), textRow}));
+        const Answers answers(mark.parts);
         const auto [left, landed] = shareLeftAndLanded();
         const auto part = [](double share, std::size_t keys) {
             return static_cast<std::size_t>(std::lround(share * static_cast<double>(keys)));
@@ -400,6 +396,7 @@ private:
     BinsKind kind_;
     TokenFlow flow_;  // its first places are the bins
     bool hasCircle_;
+    bool hasHeading_;
     std::vector<double> fixedSlots_;
     double left_ = 0;
     double pitch_ = 0;
@@ -418,7 +415,7 @@ private:
 Panel binsPanel(const Scene& scene, const char* name, BinsKind kind) {
     const Sizes& sizes = scene.sizes;
     const double slots =
-        std::max(slotsFor(scene, 0) + (scene.view.needs.still ? 0.5 : 0),
+        std::max(slotsFor(scene, 0),
                  knowsLaterServers(scene) ? std::min<double>(sizes.serversEver, maxBins) : 0);
     const double digits =
         textWidth(text::grouped(static_cast<std::uint64_t>(sizes.keys)), size::small);
@@ -433,15 +430,19 @@ Panel binsPanel(const Scene& scene, const char* name, BinsKind kind) {
         // Room for well over an even share. The fullest bin would give away an answer.
         const double chips = sizes.keys <= 4 * maxNamedKeys ? slots * (sizes.keyName + 20) : 0;
         const double rows = std::clamp(1.5 * sizes.keys / std::max(1.0, sizes.servers), 3.0, 7.0);
-        const Size least{std::max(width, std::min(chips, 370.0)),
-                         1.3 * minChipHeight * rows + (scene.view.needs.still ? 72 : 124)};
-        panel.placements = {
-            {Dock::center, least,
-             scene.view.needs.still ? Size{least.width + 60, least.height + 20} : Size{460, 320}}};
-    } else if (scene.view.needs.still) {
-        panel.placements = {{Dock::center,
-                             {width, scene.view.needs.abbreviations ? 86.0 : 110},
-                             {width + 90, 130}}};
+        const Size least{std::max(width, std::min(chips, 370.0)), 1.3 * minChipHeight * rows + 124};
+        panel.placements = {{Dock::center, least, {460, 320}}};
+    }
+    if (scene.view.needs.still) {
+        // A frame has no heading and no flights, but a server may come or go in the next one.
+        constexpr double headingAndFlights = 52;
+        const Size live = panel.placements.front().minimum;
+        constexpr double height = 86;
+        const Size least{live.width + pitch / 2,
+                         kind == BinsKind::alone ? live.height - headingAndFlights : height};
+        panel.placements = {{Dock::center, least,
+                             kind == BinsKind::alone ? Size{least.width + 60, least.height + 20}
+                                                     : Size{least.width + 90, 130}}};
     }
     if (!scene.summary->moves.empty() && kind != BinsKind::bars)
         panel.frame.legend = {

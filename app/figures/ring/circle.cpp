@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "drawing/bounds.h"
+#include "figures/kit/answers.h"
 #include "figures/kit/graph.h"
 #include "figures/ring/circle_margins.h"
 #include "figures/ring/scene.h"
@@ -59,7 +60,7 @@ public:
         addPoints();
         if (scene_.keys().size() > maxDots && !isFrame_) addHistogram(figure_, scene_, *this);
         addKeys();
-        if (scene_.isLookup && !scene_.view.needs.blanks)
+        if (!scene_.stops.empty())
             addWalk(figure_, scene_, *this, pin_ + disc_ + 7, hasTicks_ ? resultBadgeSize / 2 : 0);
         addMiddle();
         placeLabels();
@@ -127,7 +128,7 @@ private:
         const RingFace local{{}, radius};
         std::map<Symbol, Path> owned, swept, waiting;
         for (const Summary::Stretch& arc : summary_.arcs)
-            if (!scene_.view.needs.blanks && !scene_.hides("owners") && isListed(arc.owner))
+            if (!scene_.hides("owners") && isListed(arc.owner))
                 local.addBand(owned[arc.owner], arc.from, arc.to, -bandHalf_, bandHalf_);
         const double sweep = sweptShare();
         for (const Summary::Stretch& arc : summary_.movedArcs) {
@@ -143,7 +144,7 @@ private:
             return tint(scene_.ink(server), isDimmed(server, false) ? 0.16 : strength);
         };
         Mark& band = addMark(figure_, "ring", Role::decoration, Layer::links, center,
-                             scene_.view.needs.blanks ? Phrase() : describe(scene_.world));
+                             describe(scene_.world));
         band.add("band", Circle{{}, radius}, stroked(tint(Ink::line, 0.6), 2 * bandHalf_ - 0.5));
         addPaths(band, "arc/", owned, pale);
         addPaths(band, "old/", waiting, pale);
@@ -352,21 +353,26 @@ private:
         const bool isLit = isWanted || (move && isSwept(degrees));
         const bool hasLanded = !move || scene_.progress(scene_.timing.flight(move->order)) == 1;
         const Symbol holder = hasLanded ? scene_.symbol(owner) : move->from;
-        const bool isBlank = scene_.view.needs.blanks;
-        Mark& mark = addMark(
-            figure_, {isFrame_ ? "key-dot" : "key", key}, isFrame_ ? Role::decoration : Role::entry,
-            Layer::nodes, at(degrees, out), isBlank ? Phrase() : describeKey(scene_, key, owner));
+        Mark& mark = addMark(figure_, {isFrame_ ? "key-dot" : "key", key},
+                             isFrame_ ? Role::decoration : Role::entry, Layer::nodes,
+                             at(degrees, out), describeKey(scene_, key, owner));
         mark.lit = move != nullptr;
         if (isLit)
-            mark.add("halo", Circle{{}, size * 1.9}, outlined(Ink::lit, Ink::candidate, 0.8));
-        const Ink ink = isBlank || scene_.hides("owners") ? Ink::muted : scene_.ink(holder);
+            mark.add("halo", Circle{{}, size * 1.9}, outlined(Ink::lit, Ink::candidate, 0.8)).role =
+                PartRole::emphasis;
+        mark.blanks.push_back(
+            part("dot", Circle{{}, size}, outlined(Ink::muted, Ink::ground, 1.2)));
+        const Ink ink = scene_.hides("owners") ? Ink::muted : scene_.ink(holder);
         Part& dot = mark.add("dot", Circle{{}, size}, outlined(ink, Ink::ground, 1.2));
         dot.reveals = ownerFact_;
+        dot.isAnswer = true;
         const bool isDim = isDimmed(holder, isLit) && !isWanted;
         if (isDim) dim(dot.style);
-        if (scene_.hidesOwners())
-            mark.add("unowned", Circle{{}, size}, outlined(Ink::muted, Ink::ground, 1.2))
-                .standsInFor = ownerFact;
+        if (scene_.hidesOwners()) {
+            Part& unowned = mark.add("unowned", mark.blanks.back().shape, mark.blanks.back().style);
+            unowned.standsInFor = ownerFact;
+            unowned.isAnswer = true;
+        }
         if (scene_.keys().size() > maxNamedKeys && !isWanted) return;
         addPosition(positionOfKey(scene_.placement(), key));
         if (isFrame_) return addAnswer(key, owner, degrees, move != nullptr);
@@ -390,7 +396,6 @@ private:
     // "alice → B", on two lines in a narrow frame. A worksheet has a blank for the owner.
     void addAnswer(const std::string& key, protocol::ServerIndex owner, double degrees,
                    bool hasMoved) {
-        const bool isBlank = scene_.view.needs.blanks;
         const std::string name = elided(scene_.label(key), 131, size::small);
         const double nameEnd = textWidth(name, size::small) + ownerArrow;
         const bool isStacked = !hasOwners_ && stackedOwnersHeight(scene_) <= clear.bounds.height;
@@ -401,14 +406,16 @@ private:
                        15 + 2 * answer.y};
         const Point left{-box.width / 2, 0};
         Mark& mark = addLabel({"key", key}, Role::entry, {box, degrees, labelGap() - 1},
-                              isBlank ? Phrase() : describeKey(scene_, key, owner));
+                              describeKey(scene_, key, owner));
         if (hasMoved)
             mark.add("moved", Box{moved(around({}, {box.width + 3, box.height}), {-2, 0}), 4},
-                     outlined(Ink::lit, Ink::text, 1));
+                     outlined(Ink::lit, Ink::text, 1))
+                .role = PartRole::emphasis;
         mark.label("name", hasAnswer ? name + " →" : name, {left.x, -answer.y}, size::small,
                    Weight::regular, Ink::text, Anchor::start);
         if (!hasAnswer) return;
-        if (isBlank) return addBlank(mark, "owner", {left.x + answer.x, answer.y - 7, blank, 14});
+        addAnswerBox(mark, "owner", {left.x + answer.x, answer.y - 7, blank, 14});
+        const Answers answers(mark.parts);
         mark.label("owner",
                    owner == protocol::noServer
                        ? "?"
@@ -458,17 +465,14 @@ Panel circlePanel(const Scene& scene) {
     const auto sizeFor = [&](double radius, bool hasOwners) {
         return Size{2 * (radius + sideWidth(scene, hasOwners)), circleHeight(scene, radius)};
     };
-    Panel panel{
-        "ring",
-        {scene.view.needs.still
-             ? Placement{Dock::center,
-                         sizeFor(scene.view.needs.abbreviations ? minRadius : 50, false),
-                         sizeFor(80, true)}
-             : Placement{Dock::center,
-                         sizeFor(scene.view.needs.miniature ? 72 : 80, false),
-                         {410, 400}}},
-        [scene](Figure& figure, const Rect& area) { CirclePainter(figure, scene, area).draw(); }};
-    panel.frame.legend = circleLegend(scene);
+    Placement placement{
+        Dock::center, sizeFor(scene.view.needs.miniature ? 72 : 80, false), {410, 400}};
+    if (scene.view.needs.still)
+        placement = {Dock::center, sizeFor(minRadius, false), sizeFor(80, true)};
+    Panel panel{"ring", {placement}, [scene](Figure& figure, const Rect& area) {
+                    CirclePainter(figure, scene, area).draw();
+                }};
+    panel.frame.legend = panel.frame.worksheetLegend = circleLegend(scene);
     return panel;
 }
 

@@ -6,18 +6,16 @@
 namespace lockstep::figures::ring {
 namespace {
 
-// A live ring keeps the space that any step of its lesson page needs.
+// The ring keeps the space that any step of its lesson page or figure needs.
 double pointLabelWidth(const Scene& scene) {
     constexpr double minWidth = 8;
     constexpr double positionWidth = 24;
     const Sizes& sizes = scene.sizes;
-    const bool isLive = !scene.view.needs.still;
     const bool hasNames = (sizes.serverName > maxNameInDisc || scene.isSetUp) &&
-                          (hasFewPoints(scene) || (isLive && sizes.hasFewPoints > 0));
+                          (hasFewPoints(scene) || sizes.hasFewPoints > 0);
     const double name = hasNames ? sizes.serverName : minWidth;
-    // A frame has its positions inside the ring.
     const bool hasPositions = showsPositions(scene) || sizes.keys < sizes.keysThatHidePositions;
-    return isLive && hasPositions ? std::max(name, positionWidth) : name;
+    return hasPositions ? std::max(name, positionWidth) : name;
 }
 
 }  // namespace

@@ -10,8 +10,7 @@ namespace lockstep::figures::ring {
 namespace {
 
 bool keepsPlaces(const Scene& scene) {
-    return knowsLaterServers(scene) && !scene.view.needs.blanks &&
-           scene.sizes.serversEver <= maxBins;
+    return knowsLaterServers(scene) && scene.sizes.serversEver <= maxBins;
 }
 
 }  // namespace

@@ -114,8 +114,9 @@ void addFlows(Figure& figure, const Scene& scene, const BinRow& row) {
     constexpr std::size_t dots = 14;
     if (scene.progress(scene.timing.sweep) < 1) return;
     // At rest, many arrows are only a tangle.
-    const bool isLiveMod = summary.oldModulus > 0 && !scene.view.needs.still;
-    if ((scene.isPlain || isLiveMod) && !scene.isRebalancing() && summary.flows.size() > 4) return;
+    if ((scene.isPlain || summary.oldModulus > 0) && !scene.isRebalancing() &&
+        summary.flows.size() > 4)
+        return;
     const std::size_t count = std::min(summary.flows.size(), maxFlows);
     const double slots = std::max(2.0, static_cast<double>(summary.bins.size())) - 1;
     // The arrows follow ownership, which can pass to a server that already has a replica.

@@ -65,7 +65,7 @@ TokenLook lookOf(const Scene& scene, const Chips& chips, const std::string& key,
                    .ink = scene.ink(server),
                    .fill = isOwner ? TokenLook::Fill::soft : TokenLook::Fill::hollow,
                    .size = {chips.cell.width - gap, chips.cell.height - gap}};
-    if (!scene.view.needs.still && (chips.hasCircle || !isOwner)) look.of = {"key", key};
+    if (chips.hasCircle || !isOwner) look.of = {"key", key};
     if (isOwner) {
         look.description = describeKey(scene, key, memberNamed(scene.world, server));
         if (scene.hidesOwners()) look.reveals = ownerFact;
@@ -221,6 +221,7 @@ void drawChips(Figure& figure, TokenFlow& flow, const Scene& scene, const Chips&
             if (scene.hidesOwners()) part.reveals = ownerFact;
             if (part.key != "body") continue;
             if (mark.lit) part.style.fill = Ink::lit;
+            part.role = PartRole::emphasis;
             if (!mark.lit) part.style.width = 1;
             part.style.dash = Dash::dashed;
         }

@@ -50,36 +50,43 @@ Panel ownerRowsPanel(const Scene& scene) {
     return {"owners", {{Dock::center, least}}, draw};
 }
 
-Diagram diagram(const Moment& moment, const ViewState& view) {
-    const Scene scene = sceneOf(moment, view);
-    const bool hasChips = hasCircle(scene) && !view.needs.still;
-    Panel shares = binsPanel(scene, "shares", hasChips ? BinsKind::besideRing : BinsKind::bars);
-    Diagram result{"Each key belongs to one server.", describe(scene.world), {ringPanel(scene)}};
-    if (!view.needs.still) {
-        if (!hasChips) shares.kind = PanelKind::extra;
-        result.initialCaption += " Add a server and see which keys move.";
-        if (!view.needs.miniature)
-            result.panels.push_back(detailsPanel(scene, hasChips ? Dock::right : Dock::bottom));
-        result.panels.push_back(shares);
-        if (view.needs.miniature) return result;
-        result.panels.push_back(clusterPanel(scene));
-        // No other panel has the database.
-        if (!scene.world.dials.hasDatabase) return result;
-        for (Panel& panel : result.panels)
-            panel.kind = panel.name == "cluster" ? PanelKind::essential : PanelKind::extra;
-        return result;
-    }
+void addFramePanels(std::vector<Panel>& panels, const Scene& scene) {
     Panel owners = binsPanel(scene, "owners", BinsKind::alone);
-    if (view.needs.abbreviations && !view.needs.blanks && scene.keys().size() <= 4 * maxNamedKeys &&
-        replicasShown(scene.world) == 1) {
+    const bool fitsInRows =
+        scene.keys().size() <= 4 * maxNamedKeys && replicasShown(scene.world) == 1;
+    if (fitsInRows && scene.view.needs.abbreviations && !scene.view.needs.blanks) {
         Panel rows = ownerRowsPanel(scene);
         owners.placements = rows.placements;
         owners.draw = std::move(rows.draw);
     }
     owners.kind = PanelKind::extra;
+    Panel shares = binsPanel(scene, "shares", BinsKind::bars);
     if (!hasCircle(scene) || scene.keys().size() <= maxNamedKeys) shares.kind = PanelKind::optional;
-    result.panels.insert(result.panels.end(), {owners, shares, detailsPanel(scene, Dock::center)});
-    result.heading = counted(scene.size(), "server");
+    panels.insert(panels.end(), {owners, shares, detailsPanel(scene, Dock::center)});
+}
+
+Diagram diagram(const Moment& moment, const ViewState& view) {
+    const Scene scene = sceneOf(moment, view);
+    Diagram result{"Each key belongs to one server.",
+                   describe(scene.world),
+                   {ringPanel(scene)},
+                   counted(scene.size(), "server")};
+    std::vector<Panel>& panels = result.panels;
+    if (view.needs.still) {
+        addFramePanels(panels, scene);
+        return result;
+    }
+    result.initialCaption += " Add a server and see which keys move.";
+    const bool hasChips = hasCircle(scene);
+    panels.push_back(binsPanel(scene, "shares", hasChips ? BinsKind::besideRing : BinsKind::bars));
+    if (!hasChips) panels.back().kind = PanelKind::extra;
+    if (view.needs.miniature) return result;
+    panels.insert(panels.begin() + 1, detailsPanel(scene, hasChips ? Dock::right : Dock::bottom));
+    panels.push_back(clusterPanel(scene));
+    // No other panel has the database.
+    if (!scene.world.dials.hasDatabase) return result;
+    for (Panel& panel : panels)
+        panel.kind = panel.name == "cluster" ? PanelKind::essential : PanelKind::extra;
     return result;
 }
 
@@ -176,7 +183,6 @@ void addTo(FigureCatalog& catalog) {
          .pace = 0.02,
          .stateFacts = {"keys.SERVER", "lookups.SERVER"},
          .editor = ringEditor(),
-         .drawsBlanks = true,
          .timeStep = timeStep,
          .notation = {"owners", "hashes", "bins", "database", "tally", "comparison", "slider"}});
 }

@@ -53,8 +53,6 @@ void joinAtTheTop(std::vector<Summary::Stretch>& all) {
     all.erase(all.size() == count ? all.begin() : all.end() - 1);
 }
 
-bool keepsGaps(const Scene& scene) { return !scene.view.needs.still && !scene.view.needs.blanks; }
-
 class Summarizer {
 public:
     Summarizer(const World& before, const Scene& scene)
@@ -172,8 +170,7 @@ private:
     // The bin of a server that has left keeps its slot until the next change. The world does not
     // record that slot, but symbols are numbered in the order in which servers first appear.
     std::optional<std::size_t> gapIn(const World& world) const {
-        if (world.change->kind != protocol::ChangeKind::removed ||
-            world.members.size() >= maxBins || !keepsGaps(scene_))
+        if (world.change->kind != protocol::ChangeKind::removed || world.members.size() >= maxBins)
             return std::nullopt;
         return std::count_if(world.members.begin(), world.members.end(),
                              [&](const auto& one) { return one.name < world.change->server; });
@@ -299,7 +296,6 @@ std::shared_ptr<const Summary> summaryOf(const World& before, const Scene& scene
         std::weak_ptr<const protocol::Placement> was, now;
         std::vector<protocol::Stop> stops;
         Symbol picked;
-        bool hasGaps;
         std::pair<std::uint32_t, std::uint32_t> replicas;
         std::shared_ptr<const Summary> summary;
     };
@@ -309,11 +305,10 @@ std::shared_ptr<const Summary> summaryOf(const World& before, const Scene& scene
     const std::pair replicas{before.dials.replicas, scene.world.dials.replicas};
     for (const Entry& entry : recent)
         if (entry.was.lock() == was && entry.now.lock() == now && entry.stops == scene.stops &&
-            entry.picked == scene.picked && entry.hasGaps == keepsGaps(scene) &&
-            entry.replicas == replicas)
+            entry.picked == scene.picked && entry.replicas == replicas)
             return entry.summary;
     if (recent.size() == maxKept) recent.pop_front();
-    recent.push_back({was, now, scene.stops, scene.picked, keepsGaps(scene), replicas,
+    recent.push_back({was, now, scene.stops, scene.picked, replicas,
                       std::make_shared<const Summary>(Summarizer(before, scene).build())});
     return recent.back().summary;
 }
@@ -324,10 +319,22 @@ void compareWith(const World& before, Scene& scene) {
     // Frames with other settings are alternatives, so their many moves mean nothing.
     const bool isAlternative = scene.view.needs.still && scene.keys().size() > maxNamedKeys &&
                                world.change->kind == protocol::ChangeKind::adjusted;
-    scene.isChange = world.changes > before.changes + (hasOtherKeys ? 1 : 0) &&
-                     !scene.view.needs.blanks && !isAlternative && !isFreshStart(world);
+    scene.isChange = world.changes > before.changes + (hasOtherKeys ? 1 : 0) && !isAlternative &&
+                     !isFreshStart(world);
     const bool hasSamePlacement = before.placement.value == world.placement.value;
     scene.summary = summaryOf(scene.isChange || hasSamePlacement ? before : world, scene);
+}
+
+// A worksheet's layout must not depend on where the keys are, or on how they got there.
+void forgetOwners(Scene& scene) {
+    compareWith(scene.world, scene);
+    Summary summary = *scene.summary;
+    summary.arcs.clear();
+    summary.replicas.clear();
+    for (Summary::Bin& bin : summary.bins)
+        bin.keys = 0;
+    scene.summary = std::make_shared<const Summary>(std::move(summary));
+    scene.stops.clear();
 }
 
 }  // namespace
@@ -398,13 +405,15 @@ Scene sceneOf(const Moment& moment, const ViewState& view, bool isSetUp) {
                      (before.trace != world.trace && world.trace.key != Symbol::none);
     scene.isRead = before.caches.reads != world.caches.reads &&
                    (!scene.isLookup || !world.caches.missed.empty());
-    if (scene.isLookup && !view.needs.blanks) scene.stops = protocol::stopsSoFar(world);
+    if (scene.isLookup) scene.stops = protocol::stopsSoFar(world);
     if (world.trace.stops > 0) scene.oldStops = world.trace.stops - 1;
     for (std::size_t i = 0; !view.selectedServer.empty() && i < world.members.size(); ++i)
         if (scene.name(world.members[i].name) == view.selectedServer)
             scene.picked = world.members[i].name;
 
-    if (!view.previousFrame || !moment.history) {
+    if (view.needs.blanks) {
+        forgetOwners(scene);
+    } else if (!view.previousFrame || !moment.history) {
         compareWith(before, scene);
     } else if (const Step first = *view.previousFrame + 1; first <= moment.step) {
         moment.history->visitSteps(first, first,

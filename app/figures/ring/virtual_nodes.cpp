@@ -37,7 +37,7 @@ void addPointTick(Figure& figure, const Scene& scene, const RingFace& face,
                 face.at(degrees, lift * dropHeight),
                 scene.label(point.server) + " is at position " +
                     positionText(point.point.position, scene.placement().plan.points) + '.');
-    if (!scene.view.controls && !scene.view.needs.still) mark.of = {"server", server};
+    if (!scene.view.controls) mark.of = {"server", server};
     mark.lit = point.from != point.to;
     mark.add("body", tick,
              stroked(scene.ink(point.server), scene.placement().ring.size() <= 24 ? 2.6 : 1.8))
@@ -118,8 +118,7 @@ void addResultBadge(Figure& figure, const Scene& scene, RingFace& face) {
 bool hasVirtualNodes(const Scene& scene) {
     // On a lesson page, the ticks stay when the last server with several points leaves.
     const bool hadAny = scene.sizes.extraPoints > 0 && !scene.world.departed.empty();
-    return !scene.isSetUp && !scene.view.needs.blanks &&
-           (scene.placement().ring.size() > scene.size() || hadAny);
+    return !scene.isSetUp && (scene.placement().ring.size() > scene.size() || hadAny);
 }
 
 double tickedBandHalf(double radius) { return radius > 70 ? 8.5 : 6.5; }

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <limits>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/card.h"
 #include "figures/kit/still_panel.h"
 #include "figures/ring/scene.h"
@@ -166,20 +167,18 @@ ValueTable lastChangeTable(const Scene& scene) {
     };
     const bool isResize = change.kind == ChangeKind::added || change.kind == ChangeKind::removed;
     std::string share = shareOf(change.moved.size());
-    if (!scene.view.needs.still && (isResize || change.kind == ChangeKind::reweighted))
+    if (isResize || change.kind == ChangeKind::reweighted)
         share += ", expected " + text::percent(static_cast<double>(change.expectedShare.part) /
                                                static_cast<double>(change.expectedShare.whole));
     std::string count = text::grouped(change.moved.size());
-    if (scene.summary->movedArcCount > 0 && !change.moved.empty() && !scene.view.needs.still &&
+    if (scene.summary->movedArcCount > 0 && !change.moved.empty() &&
         scene.world.dials.scheme != Scheme::bounded &&
         scene.summary->movedArcCount <= change.moved.size())
         count += " in " + counted(scene.summary->movedArcCount, "arc");
     ValueTable table{{{"moved", scene.world.dials.replicas > 1 ? "Keys reassigned" : "Keys moved",
                        revealing("moved", count)},
-                      {{"moved", "scheme"},
-                       scene.view.needs.still ? "Share of keys" : "Share",
-                       revealing("moved.fraction", share)}}};
-    if (isResize && scene.world.dials.scheme != Scheme::mod && !scene.view.needs.still)
+                      {{"moved", "scheme"}, "Share", revealing("moved.fraction", share)}}};
+    if (isResize && scene.world.dials.scheme != Scheme::mod)
         table.rows.push_back(
             {{"moved", "mod"}, "With mod N", revealing("moved.mod", shareOf(change.movedByMod))});
     return table;
@@ -276,11 +275,8 @@ void addHeadline(Figure& figure, const Scene& scene, const Rect& area) {
 
 Panel detailsPanel(const Scene& scene, Dock dock) {
     const protocol::ChangeKind kind = scene.world.change->kind;
-    if (scene.view.needs.still && !scene.isLookup)
-        return valuesPanel("details", "Last change", lastChangeTable(scene), scene.view);
     const auto draw = [scene, kind](Figure& figure, const Rect& whole) {
         const Rect area = around(whole.center(), {std::min(whole.width, 360.0), whole.height});
-        if (scene.view.needs.blanks) return blankArea("details")(figure, area);
         if (scene.isLookup) return addRoute(figure, scene, area);
         if (kind == protocol::ChangeKind::none || kind == protocol::ChangeKind::otherKeys ||
             scene.isRebalancing())
@@ -293,9 +289,9 @@ Panel detailsPanel(const Scene& scene, Dock dock) {
         for (std::size_t i = 0; i < table.rows.size(); ++i)
             figure.marks[first + i].reveals = table.rows[i].value.spoilers[0].fact;
     };
-    const Size least{scene.view.needs.still ? 150.0 : 172.0,
-                     scene.view.needs.still || scene.world.dials.replicas > 1 ? 96.0 : 64.0};
-    return {"details", {{dock, least, {240, least.height + 8}}}, draw, PanelKind::optional};
+    const Size least{172, scene.world.dials.replicas > 1 ? 96.0 : 64.0};
+    return emptyOnWorksheet(
+        {"details", {{dock, least, {240, least.height + 8}}}, draw, PanelKind::optional});
 }
 
 std::string counted(std::uint64_t count, const char* noun, const char* plural) {
@@ -352,8 +348,7 @@ std::string keyCaption(const Scene& scene, const std::string& key) {
     const bool hasRing = usesRing(scene.world.dials.scheme);
     if (scene.isPlain && pin != scene.keys().pins.end())
         return scene.label(key) + ' ' + std::to_string(scene.keys().hashOf(key));
-    if (pin == scene.keys().pins.end() ||
-        (hasRing && (!showsPositions(scene) || scene.view.needs.still)))
+    if (pin == scene.keys().pins.end() || (hasRing && !showsPositions(scene)))
         return scene.label(key);
     return scene.label(key) + ' ' +
            (hasRing ? positionText(pin->second, scene.placement().plan.points)

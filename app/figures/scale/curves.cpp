@@ -150,7 +150,7 @@ Panel curvePanel(const World& world, const ViewState& view, bool hasJobs) {
     const DrawPanel draw = drawWith(add, std::cref(world));
     Panel panel{"curve",
                 {{Dock::center, {372, 150}, {620, 220}}},
-                view.needs.blanks ? withoutFacts(draw) : draw,
+                draw,
                 hasPoints ? PanelKind::essential : PanelKind::optional};
     if (hasJobs) panel.placements.push_back({Dock::right, {230, 170}, {250, 220}});
     if (view.needs.still) panel.placements = {{Dock::center, {220, 150}, {480, 230}}};

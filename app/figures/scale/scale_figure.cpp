@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <fmt/format.h>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/legend.h"
 #include "figures/kit/still_panel.h"
 #include "figures/scale/scene.h"
@@ -39,12 +40,11 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
     if (hasJobs || onlyCurve(world)) diagram.panels.push_back(metricsPanel(world, view, hasJobs));
     if (hasCurve(world)) diagram.panels.push_back(curvePanel(world, view, hasJobs));
     if (!hasJobs) return diagram;
-    diagram.panels.push_back({"timeline",
-                              {{Dock::center, {372, 104}, {590, 156}}},
-                              view.needs.blanks
-                                  ? blankArea("timeline")
-                                  : drawWith(addJobTimeline, settledMoment(moment, view)),
-                              PanelKind::optional});
+    diagram.panels.push_back(
+        emptyOnWorksheet({"timeline",
+                          {{Dock::center, {372, 104}, {590, 156}}},
+                          drawWith(addJobTimeline, settledMoment(moment, view)),
+                          PanelKind::optional}));
     return diagram;
 }
 
@@ -106,7 +106,6 @@ void addTo(FigureCatalog& catalog) {
     figures.stateFacts = {"throughput", "busy",    "wait",     "p99",
                           "waiting",    "working", "finished", "rejected"};
     figures.pace = 0.2;
-    figures.drawsBlanks = true;
     figures.timeStep = timeStep;
     figures.isImported = [](const Moment& moment) {
         return beginsWith(moment, lockstep::scale::ScaleVerb::points);

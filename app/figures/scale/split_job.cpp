@@ -360,10 +360,7 @@ Panel splitJobPanel(const World& world, const ViewState& view) {
     const DrawPanel draw = [&world, isBlank = view.needs.blanks](Figure& figure, const Rect& area) {
         SplitTimeline(figure, world, isBlank ? core::SplitJob() : world.split, area).draw();
     };
-    const Panel panel{"workers",
-                      {{Dock::center, {372, view.needs.still ? 260.0 : 310.0}, {700, 430}}},
-                      view.needs.blanks ? withoutFacts(draw) : draw};
-    return view.needs.still ? stillPanel(panel) : panel;
+    return {"workers", {{Dock::center, {372, 310}, {700, 430}}}, draw};
 }
 
 }  // namespace lockstep::figures::scale

@@ -220,8 +220,7 @@ void addDecisionLines(Mark& mark, const std::vector<DecisionLine>& lines, const 
         mark.description += " " + line.input;
         if (!line.result.empty()) {
             addStateValue(mark, "result-" + key, {line.result, line.fact, line.ink},
-                          {right + gap, y - pitch / 2 + 1.5, resultWidth, pitch - 3}, false,
-                          textSize);
+                          {right + gap, y - pitch / 2 + 1.5, resultWidth, pitch - 3}, textSize);
             mark.description += revealing(line.fact, ' ' + line.result);
         }
         mark.description += '.';

@@ -137,8 +137,7 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"cached.CLIENT.KEY", "slot.KEY", "value.KEY", "rows.SERVER",
                                 "role.SERVER", "epoch.SERVER", "held.SERVER", "state.SERVER",
                                 "moving", "open", "scan.waits"},
-                 .editor = {.addLabel = "Add a shard"},
-                 .drawsBlanks = true});
+                 .editor = {.addLabel = "Add a shard"}});
 }
 
 }  // namespace lockstep::figures::shard

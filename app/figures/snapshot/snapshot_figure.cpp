@@ -64,7 +64,7 @@ Panel bankPanel(const Moment& moment, const ViewState& view) {
     const bank::World& world = step.after;
     CardGraph cluster{graphOf(world, {}, 0)};
     cluster.graph.countedNoun = "node";
-    if (world.processes.size() > 4 || view.needs.still) cluster.minValueWidth = 53;
+    if (world.processes.size() > 4) cluster.minValueWidth = 53;
     cluster.queues.abbreviate = [](GraphMessage& message) {
         if (message.look == PacketLook::row) message.label = "M";
     };
@@ -186,7 +186,6 @@ void addTo(FigureCatalog& catalog) {
                         "SERVER.status", "SERVER.awaiting", "in-flight.SERVER.SERVER"};
     topic.editor = givenEditor(bankGivens(), bankPanel);
     topic.editor.addLabel = "Add a process";
-    topic.drawsBlanks = true;
     catalog.add(std::move(topic));
 }
 

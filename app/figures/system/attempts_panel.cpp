@@ -2,6 +2,7 @@
 // For calls that are made one at a time: what happened to each attempt of the latest calls.
 #include <fmt/format.h>
 
+#include "figures/kit/answers.h"
 #include "figures/kit/recent.h"
 #include "figures/kit/still_panel.h"
 #include "figures/system/scene.h"
@@ -109,11 +110,12 @@ void drawAttempts(Figure& figure, const Moment& moment, const Rect& area) {
 
 }  // namespace
 
-Panel attemptsPanel(const Moment& moment, const ViewState& view) {
-    return {"attempts",
-            {{Dock::bottom, {410, cardTitleHeight + maxCallRows * callRowHeight + 6}}},
-            view.needs.blanks ? blankArea("attempts") : drawWith(drawAttempts, moment),
-            PanelKind::optional};
+Panel attemptsPanel(const Moment& moment) {
+    return emptyOnWorksheet(
+        {"attempts",
+         {{Dock::bottom, {410, cardTitleHeight + maxCallRows * callRowHeight + 6}}},
+         drawWith(drawAttempts, moment),
+         PanelKind::optional});
 }
 
 }  // namespace lockstep::figures::system

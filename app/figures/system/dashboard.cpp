@@ -68,7 +68,7 @@ Panel dashboardPanel(const Moment& moment, const ViewState& view) {
     return metricPanel("dashboard", std::move(cards), {Dock::bottom, {700, 76}, {700, 88}}, view);
 }
 
-Panel loadPanel(const core::World& world, const ViewState& view) {
+Panel loadPanel(const core::World& world) {
     const lockstep::Time now = world.cluster.now;
     const retry::Rates& rates = world.clients.rates;
     const double largest = std::max<std::uint32_t>({10, rates.calls.at(now), world.load.at(now),
@@ -87,7 +87,7 @@ Panel loadPanel(const core::World& world, const ViewState& view) {
     add("requests", "Requests to servers", world.load.at(now), Ink::request, "load");
     add("retries", "Retries", rates.retries.at(now), Ink::candidate, "retries");
     add("goodput", "Goodput", rates.goodput.at(now), Ink::yes, "goodput.rate");
-    Panel panel = valuesPanel("load", "In the last second", std::move(table), view);
+    Panel panel = valuesPanel("load", "In the last second", std::move(table));
     panel.placements = {{Dock::bottom, {350, 86}}};
     return panel;
 }

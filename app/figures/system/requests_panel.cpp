@@ -104,7 +104,7 @@ Note breakerReason(const breaker::World& guard, lockstep::Time now) {
             tally.failures > 0 ? Ink::no : Ink::muted, "failures"};
 }
 
-Station breakerStation(const core::World& world, bool isBlank) {
+Station breakerStation(const core::World& world) {
     const breaker::Breaker& one = breaker::shownBreaker(world.guard);
     const Ink ink = figures::breaker::inkOf(one.state);
     Station station{"breaker",
@@ -115,14 +115,13 @@ Station breakerStation(const core::World& world, bool isBlank) {
     station.captions.push_back({breakerReason(world.guard, world.cluster.now)});
     if (world.refused > 0)
         station.note(fmt::format("{} rejected", world.refused), Ink::text, "refused");
-    station.icon = [&world, &one, ink, isBlank](Mark& mark, double radius) {
+    station.icon = [&world, &one, ink](Mark& mark, double radius) {
         const Point hinge{-0.55 * radius, 0};
         const double angle = isOpen(one.state)                       ? 55
                              : one.state == breaker::State::halfOpen ? 72
                                                                      : 90;
         mark.add("hinge", Circle{hinge, 3.5}, filled(Ink::follower));
         mark.add("contact", Circle{hinge * -1, 3.5}, filled(Ink::follower));
-        if (isBlank) return;
         mark.add("lever", segment(hinge, onCircle(hinge, 1.1 * radius, angle)), stroked(ink, 3))
             .reveals = "state";
         const lockstep::Time end = breaker::waitEnds(one, world.guard.rules);
@@ -259,9 +258,8 @@ Hops requestHops(const Events& events, const core::World& world) {
 namespace {
 
 // Explains the crosses while there are any.
-std::string serversTitle(const StationGraph::Column& servers, const ViewState& view) {
+std::string serversTitle(const StationGraph::Column& servers) {
     std::string title = text::noun(servers.stations.size(), "Server");
-    if (view.needs.still) return title;
     for (const Station& server : servers.stations)
         for (const Station::Token& token : server.tokens)
             if (token.look.id.kind() == "abandoned") return title + " (× = timed out)";
@@ -283,8 +281,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
     std::vector<Station> stages{clientStation(settled)};
     if (hasRetry(world)) stages.push_back(retryStation(world, settled));
     if (world.settings.guarded)
-        stages.insert(world.outside() ? stages.end() : stages.begin() + 1,
-                      breakerStation(settled, view.needs.blanks));
+        stages.insert(world.outside() ? stages.end() : stages.begin() + 1, breakerStation(settled));
     stages.push_back(balancerStation(settled));
     const bool isCut = isOpen(breaker::shownBreaker(settled.guard).state);
     for (std::size_t i = 0; i < stages.size(); ++i) {
@@ -295,7 +292,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
                  stages[i].id,
                  isCut && stages[i - 1].id == "breaker" ? LinkState::unused : LinkState::open});
         }
-        graph.columns.push_back({{stages[i]}, 6, view.needs.still ? 52.0 : 58.0});
+        graph.columns.push_back({{stages[i]}, 6, 58});
     }
     const std::size_t count = world.pool.servers.size();
     StationGraph::Column servers{.captionLines = count > 5 ? 0U : 1U,
@@ -311,7 +308,7 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
              balance::healthy(world.pool, id) ? linkTo(server) : LinkState::unused});
     }
     addRequests(servers.stations, world);
-    graph.groups.push_back({{"heading", "servers"}, serversTitle(servers, view), stages.size()});
+    graph.groups.push_back({{"heading", "servers"}, serversTitle(servers), stages.size()});
     graph.columns.push_back(std::move(servers));
     return stationPanel("requests", std::move(graph), moment, view, Dock::center,
                         world.hasShards() ? 450 : 620);

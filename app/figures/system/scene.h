@@ -20,8 +20,8 @@ Hops requestHops(const Events& events, const core::World& world);
 Panel ordersPanel(const Moment& moment, const ViewState& view);
 Hops orderHops(const Events& events, const core::World& world);
 
-Panel attemptsPanel(const Moment& moment, const ViewState& view);
-Panel loadPanel(const core::World& world, const ViewState& view);
+Panel attemptsPanel(const Moment& moment);
+Panel loadPanel(const core::World& world);
 Panel dashboardPanel(const Moment& moment, const ViewState& view);
 
 inline ItemId serverId(const core::World& world, ServerId id) {

@@ -72,9 +72,9 @@ Diagram diagram(const Moment& moment, const ViewState& view) {
             diagram.panels.back().kind = PanelKind::optional;
         diagram.panels.push_back(dashboardPanel(moment, view));
     } else if (world.clients.settings.arrivals) {
-        diagram.panels.push_back(loadPanel(world, view));
+        diagram.panels.push_back(loadPanel(world));
     } else {
-        diagram.panels.push_back(attemptsPanel(settledMoment(moment, view), view));
+        diagram.panels.push_back(attemptsPanel(settledMoment(moment, view)));
     }
     return diagram;
 }
@@ -158,7 +158,6 @@ void addTo(FigureCatalog& catalog) {
                  .stateFacts = {"state", "state.SERVER", "health.SERVER", "active.SERVER",
                                 "role.SERVER", "rows.SERVER", "orders.open"},
                  .framePanels = {"requests"},
-                 .drawsBlanks = true,
                  .timeStep = timeStep,
                  .followsClock = true});
 }
