@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commands run here at once. For a window, a picture, a table or a zip, lockstep-window takes
-// over, with the same arguments: loading Qt takes longer than most commands.
+// Commands run here at once. For a window, a table, a zip or any picture but an SVG,
+// lockstep-window takes over with the same arguments: loading Qt takes longer than most commands.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "cli/cli.h"
-#include "cli/comparison_files.h"
 #include "cli/console.h"
+#include "cli/export_files.h"
 #include "cli/sources.h"
 #include "cli/specs.h"
 #include "platform/platform.h"
@@ -41,10 +41,9 @@ int handOver() {
 
 }  // namespace
 
-int exportFigure(const Words&) { return handOver(); }
+const QtExporter& qtExporter() { std::exit(handOver()); }
 int exportQuiz(const Words&) { return handOver(); }
 int rows(const Words&) { return handOver(); }
-std::optional<ComparisonOutput> chartOutput(const Arguments&) { std::exit(handOver()); }
 
 std::optional<std::vector<packs::ArchiveFile>> readZipFile(const std::string&,
                                                            const std::vector<std::string>&,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What is carried inside the program (fonts, icon) and beside it (desktop).
+# What is carried inside the program (icons, the manual) and beside it (desktop).
 
 if(NOT LOCKSTEP_CORE_ONLY)
   # The user manual is in the program as :/manual, whatever pages it has.
@@ -11,7 +11,7 @@ if(NOT LOCKSTEP_CORE_ONLY)
   file(CONFIGURE OUTPUT manual.qrc @ONLY CONTENT
     "<RCC><qresource prefix=\"/\">\n@manualEntries@\n</qresource></RCC>\n")
 
-  # In the program as :/fonts/Inter-Regular.otf, :/icons/lockstep.svg and so
+  # In the program as :/icons/lockstep.svg, :/web/run.css and so
   # on. Call lockstep::initResources() once before: a linker drops resources
   # of a static library that nobody asks for.
   # As "big" resources, the data bypasses the compiler.

@@ -10,7 +10,7 @@ endforeach()
 configure_file(completion_scripts.cpp.in completion_scripts.cpp @ONLY)
 
 # Without Qt, so that commands start at once: loading it takes longer than most
-# of them. Who links it defines the commands that do need Qt, exportFigure() and
+# of them. Who links it defines the commands that do need Qt, qtExporter() and
 # rows(): here are the real ones, in main.cpp those that start the other program.
 add_library(lockstep_cli STATIC
     "${CMAKE_CURRENT_BINARY_DIR}/completion_scripts.cpp"
@@ -24,6 +24,11 @@ add_library(lockstep_cli STATIC
     console.cpp
     course_specs.cpp
     explore_command.cpp
+    export_command.cpp
+    export_document.cpp
+    export_files.cpp
+    export_order.cpp
+    export_panels.cpp
     export_specs.cpp
     figures_command.cpp
     fit_command.cpp
@@ -42,6 +47,7 @@ add_library(lockstep_cli STATIC
     publish_command.cpp
     reach_command.cpp
     run_command.cpp
+    scene_list.cpp
     sources.cpp
     specs.cpp
     sweep_command.cpp
@@ -50,17 +56,14 @@ target_link_libraries(lockstep_cli
     PUBLIC lockstep_options lockstep_platform
     PRIVATE lockstep_catalog lockstep_script lockstep_lesson lockstep_explorer lockstep_io
             lockstep_teach lockstep_slides lockstep_session lockstep_practice lockstep_grades
-            lockstep_pack_files lockstep_nodes lockstep_builder lockstep_compare lockstep_api)
+            lockstep_pack_files lockstep_nodes lockstep_builder lockstep_compare lockstep_api
+            lockstep_decks lockstep_figures_tables lockstep_font_tools lockstep_bundled_fonts)
 set_target_properties(lockstep_cli PROPERTIES AUTOMOC OFF)
 
 add_library(lockstep_cli_files OBJECT
-    export_command.cpp
-    export_document.cpp
-    export_order.cpp
-    export_panels.cpp
+    qt_exporter.cpp
     quiz_command.cpp
     rows_command.cpp
-    scene_list.cpp
     zip_files.cpp)
 target_link_libraries(lockstep_cli_files
     PUBLIC lockstep_cli

@@ -24,8 +24,8 @@ struct ComparisonOutput {
     std::function<bool(const experiment::Findings&)> write = {};  // for a chart or a lesson
 };
 
-// Reads -o and the options for a chart. For a chart, the light executable restarts the command in
-// lockstep-window, so call this before reading or printing anything.
+// Reads -o and the options for a chart. A chart may need qtExporter(), so call this before
+// reading or printing anything.
 std::optional<ComparisonOutput> chooseOutput(const Arguments& arguments);
 std::optional<ComparisonOutput> chartOutput(const Arguments& arguments);
 // Call it after reading the inputs, which must not be replaced.

@@ -12,16 +12,16 @@
 #include "cli/comparison_files.h"
 #include "cli/console.h"
 #include "cli/export_document.h"
+#include "cli/export_files.h"
 #include "cli/export_order.h"
 #include "cli/export_panels.h"
-#include "cli/headless.h"
 #include "cli/moments.h"
 #include "cli/scene_list.h"
 #include "cli/sources.h"
 #include "cli/specs.h"
-#include "cli/terminal_progress.h"
 #include "drawing/transform.h"
 #include "experiment/experiment_file.h"
+#include "exporting/file_options.h"
 #include "figures/catalog.h"
 #include "figures/edits.h"
 #include "figures/kit/chart_panel.h"
@@ -30,7 +30,7 @@
 #include "figures/view.h"
 #include "lesson/pack.h"
 #include "lesson/reader.h"
-#include "publish/summary_pdf.h"
+#include "lesson/sandbox.h"
 #include "script/text.h"
 #include "session/playback/cue_table.h"
 #include "slides/diagram_check.h"
@@ -40,21 +40,13 @@ namespace {
 
 using exporting::Format;
 
-int tell(const exporting::Result& result, std::string_view command = "export") {
-    if (result && !result.warning.isEmpty())
-        complainOf(command, "warning: " + result.warning.toStdString());
-    if (result) return succeeded;
-    complainOf(command, result.error.toStdString());
-    return unreadable;
-}
-
 void warnAboutMissingNames(const std::string& file, const lesson::Lesson& lesson,
                            const Catalog& catalog) {
     for (const Fault& missing : slides::missingNames(lesson, catalog, figures::allFigures()))
         complain(lesson::toText({file, {missing.place, "warning: " + missing.message}}));
 }
 
-int exportChart(const Timeline& timeline, const std::string& id, const publish::Order& order) {
+int exportChart(const Timeline& timeline, const std::string& id, const ExportOrder& order) {
     const TopicInfo& info = timeline.topic().info();
     const figures::FigureCatalog figures = figures::allFigures();
     const figures::TopicFigures* topic = figures.find(info.id);
@@ -73,21 +65,18 @@ int exportChart(const Timeline& timeline, const std::string& id, const publish::
                           {{"name", script::shown(id)}, {"topic", info.id}, {"charts", list}}));
         return unreadable;
     }
-    if (isCsv(order.file.path))
-        return tell(exporting::writeFile(
-            order.file.path, QByteArray::fromStdString(figures::csvOf(timeline, *spec))));
+    if (isCsv(order.path))
+        return writeFile(order.path, figures::csvOf(timeline, *spec)) ? succeeded : unreadable;
     const drawing::Size size = order.size.value_or(slides::Layout().size);
     const auto chart = figures::chartOf(timeline, *spec, static_cast<std::size_t>(size.width));
-    exporting::ExportOptions file = order.file;
-    file.scale = order.scale.value_or(1);
-    file.larger = 1;
-    return tell(exporting::exportFigure(figures::chartFigure(chart, size), file));
+    return savePicture(order, figures::chartFigure(chart, size),
+                       {.layout = {}, .scale = order.scale.value_or(1)});
 }
 
 // From the step of `first` to that of `last`, on a page that grows to hold them all. Without
 // `first`, as many steps as fit.
 int exportSpaceTime(const Arguments& arguments, const slides::Slide* first,
-                    const slides::Slide& last, const publish::Order& order) {
+                    const slides::Slide& last, const ExportOrder& order) {
     const TopicInfo& info = last.run->topic().info();
     if (!info.network) {
         complainOf(
@@ -117,21 +106,15 @@ int exportSpaceTime(const Arguments& arguments, const slides::Slide* first,
     if (!readHidden(arguments, {last}, hidden)) return unreadable;
     lesson::moveTo(*last.run, last.at);
     if (!hidden.empty()) options.edits = figures::resolveEdits({hidden}, last.run->moment());
-    return tell(
-        publish::saveFigure(order, scaled(figures::spaceTime(last.run->moment(), options), scale)));
+    return savePicture(order, scaled(figures::spaceTime(last.run->moment(), options), scale), look);
 }
 
-int saveWatched(const Arguments& arguments, const publish::Order& order,
-                std::vector<slides::Slide> scenes) {
+int saveScenes(const Arguments& arguments, const ExportOrder& order,
+               std::vector<slides::Slide> scenes) {
     figures::FigureCatalog figures = figures::allFigures();
     if (!choosePanels(arguments, scenes, figures)) return unreadable;
     if (!applyHide(arguments, scenes, figures)) return unreadable;
-    const auto save = [&] {
-        TerminalProgress progress;
-        return publish::save(order, scenes, figures,
-                             [&](double done) { return progress.update(done); });
-    };
-    return tell(save());
+    return saveSlides(order, scenes, figures);
 }
 
 // The topics that write a file with this ending, such as traces for other programs.
@@ -178,7 +161,7 @@ std::optional<SceneList> openOneSlide(const NamedMoment& moment, const Catalog& 
 }
 
 // A lesson's page that never shows its diagram exports as text. Returns false after an error.
-bool preferTextSlide(const NamedScenes& asked, const publish::Order& order, const Catalog& catalog,
+bool preferTextSlide(const NamedScenes& asked, const ExportOrder& order, const Catalog& catalog,
                      SceneList& list) {
     std::size_t total = 0;
     std::vector<Fault> imageErrors;
@@ -191,7 +174,7 @@ bool preferTextSlide(const NamedScenes& asked, const publish::Order& order, cons
         return false;
     }
     if (isText) list.scenes = {page.back()};
-    const bool isPdf = order.file.format == Format::pdf;
+    const bool isPdf = order.format == Format::pdf;
     if (asked.page || total == (isText ? 1U : 0U) || !(isPdf || isText)) return true;
     list.warning = text::message(
         "only the last page's {part} was exported; for every slide with its text, use "
@@ -200,7 +183,7 @@ bool preferTextSlide(const NamedScenes& asked, const publish::Order& order, cons
     return true;
 }
 
-std::optional<SceneList> openSlides(const Arguments& arguments, const publish::Order& order,
+std::optional<SceneList> openSlides(const Arguments& arguments, const ExportOrder& order,
                                     const Catalog& catalog, int& status) {
     NamedScenes asked{arguments.rest().front(),
                       arguments.value("--page"),
@@ -209,7 +192,7 @@ std::optional<SceneList> openSlides(const Arguments& arguments, const publish::O
                       arguments.value("--to"),
                       slides::eachNamed(arguments.value("--each").value_or("")),
                       order.strip};
-    asked.isVideo = isVideo(order.file.format);
+    asked.isVideo = isVideo(order.format);
     if (const auto frames = arguments.value("--frames")) {
         asked.frames = splitAtCommas(*frames);
         asked.from.reset();
@@ -252,13 +235,12 @@ int exportSummary(const Arguments& arguments, const lesson::Course& course) {
                    fmt::format("{} does not apply to a course summary; remove it", option.name));
         return unreadable;
     }
-    const QString path = QString::fromStdString(*arguments.value("-o"));
-    if (exporting::formatOf(path) != Format::pdf) {
+    const std::string path = *arguments.value("-o");
+    if (exporting::formatOfFile(path) != Format::pdf) {
         complainOf("export", "a course summary is a PDF; use a file name that ends in .pdf");
         return unreadable;
     }
-    const HeadlessApplication application;
-    return tell(publish::saveSummary(course, path));
+    return qtExporter().saveSummary(course, path);
 }
 
 bool namesCourse(const std::string& name) {
@@ -282,8 +264,8 @@ int exportCourse(const Arguments& arguments) {
     }
     auto order = readOrder(arguments);
     if (!order) return unreadable;
-    const bool isOnePicture = order->file.format != Format::pdf && !wantsMany(arguments, *order);
-    if (isOnePicture || wantsDocument(arguments) || isCsv(order->file.path) ||
+    const bool isOnePicture = order->format != Format::pdf && !wantsMany(arguments, *order);
+    if (isOnePicture || wantsDocument(arguments) || isCsv(order->path) ||
         arguments.value("--each").value_or("stop") != "stop") {
         complainOf("export",
                    "a course is exported with one slide per stop; use a .pptx, .pdf or "
@@ -293,24 +275,25 @@ int exportCourse(const Arguments& arguments) {
     const Catalog catalog = allTopics();
     const auto list = openCourseScenes(*source, order->text && order->strip == 0, catalog);
     if (!list) return unreadable;
+    if (hasImages(*order, list->scenes)) qtExporter();
     for (const lesson::LessonFile& file : source->lessons)
         if (!file.embedded)
             warnAboutMissingNames(file.name, lesson::readLesson(file).lesson, catalog);
     order->title = list->title;
     order->subtitle = list->subtitle;
-    const HeadlessApplication application;
-    return saveWatched(arguments, *order, list->scenes);
+    return saveScenes(arguments, *order, list->scenes);
 }
 
 }  // namespace
 
 std::optional<ComparisonOutput> chartOutput(const Arguments& arguments) {
+    if (!asksForPlainSvg(arguments)) qtExporter();
     const auto order = readChartOrder(arguments);
     if (!order) return std::nullopt;
-    const auto write = [order, &arguments](const experiment::Findings& findings) {
+    const auto write = [order](const experiment::Findings& findings) {
         constexpr drawing::Size smallest{400, 300};
-        const HeadlessApplication application;
-        const slides::Layout layout = publish::lookFor(*order).layout;
+        const publish::Look look = publish::lookFor(*order);
+        const slides::Layout& layout = look.layout;
         const double scale =
             std::min({layout.isSlide ? slides::slideDiagramScale : figures::screenScale,
                       layout.size.width / smallest.width, layout.size.height / smallest.height});
@@ -319,7 +302,7 @@ std::optional<ComparisonOutput> chartOutput(const Arguments& arguments) {
                                            {layout.size.width / scale, layout.size.height / scale}),
                    scale);
         figure.size = layout.size;  // without rounding errors
-        return tell(publish::saveFigure(*order, figure), arguments.command()) == succeeded;
+        return savePicture(*order, figure, look) == succeeded;
     };
     return ComparisonOutput{ComparisonOutput::Kind::chart, write};
 }
@@ -327,6 +310,7 @@ std::optional<ComparisonOutput> chartOutput(const Arguments& arguments) {
 int exportFigure(const Words& words) {
     const auto arguments = Arguments::read(words, "export");
     if (!arguments) return unreadable;
+    if (!asksForPlainSvg(*arguments)) qtExporter();
     const std::string target = arguments->value("-o").value_or("");
     if (const auto course = courseOfSummaryId(arguments->rest().front()))
         return exportSummary(*arguments, *course);
@@ -348,16 +332,20 @@ int exportFigure(const Words& words) {
     auto order = readOrder(*arguments);
     if (!order) return unreadable;
     int status = unreadable;
-    const auto list = openSlides(*arguments, *order, catalog, status);
+    auto list = openSlides(*arguments, *order, catalog, status);
     if (!list) return status;
+    if (hasImages(*order, list->scenes)) qtExporter();
     const std::string& file = arguments->rest().front();
+    // A script gets the picture that the window shows for it.
+    for (slides::Slide& slide : list->scenes)
+        if (!isLesson(file))
+            slide.view.panels = lesson::builtInSandbox(slide.run->topic().info().id).panels;
     if (const auto own = isLesson(file) && !builtInLesson(file) ? readLesson(file) : std::nullopt)
         warnAboutMissingNames(file, *own, catalog);
     if (isDocument || (list->scenes.size() == 1 && needsFrame(*arguments, list->scenes.front())))
         return exportAsDocument(*arguments, *order, *list);
     order->title = list->title;
     order->subtitle = list->subtitle;
-    const HeadlessApplication application;
     const slides::Slide& last = list->scenes.back();
     if (const auto chart = arguments->value("--chart")) {
         lesson::moveTo(*last.run, last.at);
@@ -367,7 +355,7 @@ int exportFigure(const Words& words) {
         return exportSpaceTime(
             *arguments, arguments->has("--from") ? &list->scenes.front() : nullptr, last, *order);
     order->isDeck = isLesson(arguments->rest().front()) && wantsMany(*arguments, *order);
-    status = saveWatched(*arguments, *order, list->scenes);
+    status = saveScenes(*arguments, *order, list->scenes);
     if (status == succeeded && !list->warning.empty())
         complainOf("export", "warning: " + list->warning);
     return status;

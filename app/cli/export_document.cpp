@@ -11,11 +11,11 @@
 #include "builder/renaming.h"
 #include "builder/strip.h"
 #include "cli/console.h"
+#include "cli/export_files.h"
 #include "cli/export_order.h"
 #include "cli/export_panels.h"
-#include "cli/headless.h"
-#include "publish/save_document.h"
-#include "script/text.h"
+#include "exporting/file_options.h"
+#include "publish/pictures.h"
 #include "session/stage/lesson_view.h"
 
 namespace lockstep::cli {
@@ -49,19 +49,18 @@ bool selectFrames(const std::string& option, const Words& points, builder::Docum
     return true;
 }
 
-int writeDocumentFiles(const Arguments& arguments, const publish::Order& order,
-                       builder::Document document) {
+int writeDocumentFiles(const Arguments& arguments, ExportOrder order, builder::Document document) {
     if (document.frames.size() > builder::maxFrames) {
         return refuseDocument(fmt::format(
             "this figure has {} frames, and the limit is {}; choose fewer with --frames",
             document.frames.size(), builder::maxFrames));
     }
-    const bool isBuild = arguments.has("--build") ||
-                         (arguments.has("--each") && namesFigure(arguments.rest().front()));
-    if (isBuild && publish::isDocumentPath(order.file.path))
+    order.isBuild = arguments.has("--build") ||
+                    (arguments.has("--each") && namesFigure(arguments.rest().front()));
+    if (order.isBuild && publish::isFigureFile(order.path))
         return refuseDocument(
             "a figure file does not store a build; use .pptx, .pdf, .gif or .mp4");
-    if (!isBuild && publish::isNumbered(order.file.path))
+    if (!order.isBuild && order.isNumbered)
         return refuseDocument(
             "a figure is a single image; use a file name without a number pattern, or add --build");
     const figures::FigureCatalog catalog = figures::allFigures();
@@ -72,23 +71,7 @@ int writeDocumentFiles(const Arguments& arguments, const publish::Order& order,
     document.size = order.use.value_or(document.size);
     document.showsCaptions = document.showsCaptions && order.text;
     document.isWorksheet = document.isWorksheet || arguments.has("--worksheet");
-    const HeadlessApplication application;
-    std::string warning;
-    publish::DocumentOutput output{order.file.path,
-                                   order.file.transparent,
-                                   order.file.outlines,
-                                   order.size,
-                                   order.scale,
-                                   order.crop,
-                                   isBuild,
-                                   order.hold};
-    output.isGenerated = true;
-    const exporting::Result result = publish::saveDocument(document, topic, output, &warning);
-    if (!result) return refuseDocument(result.error.toStdString());
-    for (const std::string_view line : script::linesOf(warning))
-        complainOf("export", "warning: " + std::string(line));
-    if (!result.warning.isEmpty()) complainOf("export", "warning: " + result.warning.toStdString());
-    return succeeded;
+    return saveDocument(order, document, topic);
 }
 
 builder::Frame frameOfSlide(const slides::Slide& slide, const figures::View& view) {
@@ -102,13 +85,13 @@ builder::Frame frameOfSlide(const slides::Slide& slide, const figures::View& vie
 
 bool namesFigure(const std::string& name) {
     std::error_code ignored;
-    return publish::isDocumentPath(QString::fromStdString(name)) ||
+    return publish::isFigureFile(name) ||
            (!std::filesystem::exists(name, ignored) && builder::findFigure(name));
 }
 
 bool wantsDocument(const Arguments& arguments) {
-    const QString path = QString::fromStdString(*arguments.value("-o"));
-    if (arguments.has("--worksheet") || publish::isDocumentPath(path) ||
+    const std::string path = *arguments.value("-o");
+    if (arguments.has("--worksheet") || publish::isFigureFile(path) ||
         namesFigure(arguments.rest().front()))
         return true;
     if (arguments.has("--build")) return true;
@@ -117,8 +100,8 @@ bool wantsDocument(const Arguments& arguments) {
     if (panels && (addsPanel || panels->find(builder::chartPanelPrefix) != std::string::npos))
         return true;
     // Numbered files and videos show the frames one after another.
-    const auto format = exporting::formatOf(path);
-    const bool isSeries = publish::isNumbered(path) || (format && isVideo(*format));
+    const auto format = exporting::formatOfFile(path);
+    const bool isSeries = exporting::hasNumberPattern(path) || (format && isVideo(*format));
     return arguments.has("--frames") && (addsPanel || !isSeries);
 }
 
@@ -145,14 +128,13 @@ int exportSavedFigure(const Arguments& arguments) {
         const auto points = arguments.value(option);
         if (points && !selectFrames(option, splitAtCommas(*points), *document)) return unreadable;
     }
-    if (arguments.has("--theme")) document->theme = order->file.theme;
+    if (arguments.has("--theme")) document->theme = order->theme;
     return writeDocumentFiles(arguments, *order, std::move(*document));
 }
 
-int exportAsDocument(const Arguments& arguments, const publish::Order& order,
-                     const SceneList& list) {
+int exportAsDocument(const Arguments& arguments, const ExportOrder& order, const SceneList& list) {
     builder::Document document{
-        .run = list.scenes.back().run, .title = list.title, .theme = order.file.theme};
+        .run = list.scenes.back().run, .title = list.title, .theme = order.theme};
     std::size_t count = order.strip > 0 ? order.strip : list.scenes.size();
     Step firstStep = 0;
     if (arguments.has("--space-time")) {

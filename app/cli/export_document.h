@@ -4,7 +4,7 @@
 
 #include "cli/arguments.h"
 #include "cli/scene_list.h"
-#include "publish/save.h"
+#include "cli/export_order.h"
 
 namespace lockstep::cli {
 
@@ -14,7 +14,7 @@ bool wantsDocument(const Arguments& arguments);
 
 // These return the exit code.
 int exportSavedFigure(const Arguments& arguments);
-int exportAsDocument(const Arguments& arguments, const publish::Order& order,
+int exportAsDocument(const Arguments& arguments, const ExportOrder& order,
                      const SceneList& list);
 
 }  // namespace lockstep::cli

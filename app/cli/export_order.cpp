@@ -8,7 +8,8 @@
 #include "cli/export_document.h"
 #include "cli/moments.h"
 #include "cli/scene_list.h"
-#include "publish/save_document.h"
+#include "exporting/file_options.h"
+#include "publish/pictures.h"
 #include "script/text.h"
 
 namespace lockstep::cli {
@@ -21,7 +22,7 @@ bool refuse(const std::string& why) { return complainOf("export", why); }
 std::string endings() {
     std::vector<std::string> all;
     for (const Format format : exporting::allFormats())
-        all.push_back('.' + exporting::endingOf(format).toStdString());
+        all.push_back('.' + exporting::extensionOf(format));
     return text::list(all, "or");
 }
 
@@ -47,19 +48,19 @@ bool readNumber(const Arguments& arguments, const std::string& option, double le
                        {{"value", script::shown(*text)}, {"option", option}, {"hint", what}}));
 }
 
-bool readFile(const Arguments& arguments, publish::Order& order) {
+bool readFile(const Arguments& arguments, ExportOrder& order) {
     const std::string path = *arguments.value("-o");
-    order.file.path = QString::fromStdString(path);
-    order.file.transparent = arguments.has("--transparent");
-    order.file.outlines = arguments.has("--outlines");
+    order.path = path;
+    order.isNumbered = exporting::hasNumberPattern(path);
+    order.transparent = arguments.has("--transparent");
+    order.outlines = arguments.has("--outlines");
     const bool isChart = arguments.has("--chart");
-    if ((isChart && isCsv(order.file.path)) || publish::isDocumentPath(order.file.path))
-        return true;
-    const auto format = exporting::formatOf(order.file.path);
+    if ((isChart && isCsv(order.path)) || publish::isFigureFile(order.path)) return true;
+    const auto format = exporting::formatOfFile(order.path);
     if (!format)
         return refuse(text::message("{file} has no supported file extension; use {extensions}",
                                     {{"file", script::shown(path)}, {"extensions", endings()}}));
-    order.file.format = *format;
+    order.format = *format;
     const bool isSingle = isChart || arguments.has("--space-time");
     if (isSingle && !exporting::isPicture(*format) && !wantsDocument(arguments))
         return refuse(isChart
@@ -69,7 +70,7 @@ bool readFile(const Arguments& arguments, publish::Order& order) {
     return true;
 }
 
-bool readSize(const Arguments& arguments, publish::Order& order) {
+bool readSize(const Arguments& arguments, ExportOrder& order) {
     if (const auto text = arguments.value("--for")) {
         order.use = slides::useNamed(*text);
         if (!order.use)
@@ -100,15 +101,14 @@ bool readSize(const Arguments& arguments, publish::Order& order) {
 }
 
 // What is made for a wall begins with the theme for it.
-bool readTheme(const Arguments& arguments, publish::Order& order) {
+bool readTheme(const Arguments& arguments, ExportOrder& order) {
     using slides::Use;
     const bool isPages = arguments.command() == "export" && !wantsDocument(arguments) &&
-                         order.file.format == Format::pdf && !order.use &&
-                         !arguments.has("--strip") && !arguments.has("--at") &&
-                         !publish::isNumbered(order.file.path) && wantsMany(arguments, order);
-    const bool isForWall = isPages || !exporting::isPicture(order.file.format) ||
+                         order.format == Format::pdf && !order.use && !arguments.has("--strip") &&
+                         !arguments.has("--at") && !order.isNumbered && wantsMany(arguments, order);
+    const bool isForWall = isPages || !exporting::isPicture(order.format) ||
                            order.use == Use::slide || order.use == Use::halfSlide;
-    order.file.theme = isForWall ? theme::Kind::projector : theme::Kind::print;
+    order.theme = isForWall ? theme::Kind::projector : theme::Kind::print;
     const auto text = arguments.value("--theme");
     if (!text) return true;
     const auto kind = theme::kindNamed(*text);
@@ -117,11 +117,11 @@ bool readTheme(const Arguments& arguments, publish::Order& order) {
             arguments.command(),
             text::message("unknown theme {name}; expected light, dark, projector, print or mono",
                           {{"name", script::shown(*text)}}));
-    order.file.theme = *kind;
+    order.theme = *kind;
     return true;
 }
 
-bool readSeries(const Arguments& arguments, publish::Order& order) {
+bool readSeries(const Arguments& arguments, ExportOrder& order) {
     order.text = !arguments.has("--no-caption") && !arguments.has("--diagram-only");
     order.tables = !arguments.has("--no-logs");
     order.crop = arguments.has("--crop");
@@ -164,28 +164,28 @@ bool checkFrames(const Arguments& arguments) {
     return true;
 }
 
-bool readNotes(const Arguments& arguments, publish::Order& order) {
+bool readNotes(const Arguments& arguments, ExportOrder& order) {
     if (arguments.has("--no-notes")) order.notes = false;
     if (!arguments.has("--notes")) return true;
     if (order.notes.has_value())
         return refuse("--notes cannot be combined with --no-notes; remove one");
     order.notes = true;
-    const Format format = order.file.format;
+    const Format format = order.format;
     order.notesPages = format == Format::pdf;
-    const bool isDeck = order.strip == 0 && !publish::isNumbered(order.file.path) &&
-                        !wantsDocument(arguments) && wantsMany(arguments, order);
+    const bool isDeck = order.strip == 0 && !order.isNumbered && !wantsDocument(arguments) &&
+                        wantsMany(arguments, order);
     return (isDeck && (order.notesPages || format == Format::pptx || format == Format::html)) ||
            refuse("--notes applies only to slides in a .pdf, .pptx or .html file; remove it");
 }
 
 // One picture has no room for many moments.
-bool checkRoom(const Arguments& arguments, const publish::Order& order) {
-    const bool isOne = order.file.format == Format::svg || order.file.format == Format::png;
+bool checkRoom(const Arguments& arguments, const ExportOrder& order) {
+    const bool isOne = order.format == Format::svg || order.format == Format::png;
     const bool isMany = arguments.has("--each") || arguments.has("--from") || arguments.has("--to");
-    if (!isOne || !isMany || arguments.has("--space-time") || order.strip > 0 ||
-        publish::isNumbered(order.file.path) || wantsDocument(arguments))
+    if (!isOne || !isMany || arguments.has("--space-time") || order.strip > 0 || order.isNumbered ||
+        wantsDocument(arguments))
         return true;
-    const std::string ending = exporting::endingOf(order.file.format).toStdString();
+    const std::string ending = exporting::extensionOf(order.format);
     return refuse(
         text::message("this export has several frames; use -o frame-%03d.{extension} for one file "
                       "per frame, or --strip 4 for a single page",
@@ -194,12 +194,10 @@ bool checkRoom(const Arguments& arguments, const publish::Order& order) {
 
 }  // namespace
 
-bool isCsv(const QString& path) {
-    return path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive);
-}
+bool isCsv(const std::string& path) { return exporting::extensionOfFile(path) == "csv"; }
 
-std::optional<publish::Order> readOrder(const Arguments& arguments) {
-    publish::Order order;
+std::optional<ExportOrder> readOrder(const Arguments& arguments) {
+    ExportOrder order;
     const bool isRead = readFile(arguments, order) && readSize(arguments, order) &&
                         readTheme(arguments, order) && readSeries(arguments, order) &&
                         checkFrames(arguments) && readNotes(arguments, order) &&
@@ -207,27 +205,28 @@ std::optional<publish::Order> readOrder(const Arguments& arguments) {
     return isRead ? std::optional(order) : std::nullopt;
 }
 
-std::optional<publish::Order> readChartOrder(const Arguments& arguments) {
-    publish::Order order;
-    order.file.path = QString::fromStdString(*arguments.value("-o"));
-    order.file.format = exporting::formatOf(order.file.path).value_or(Format::svg);
-    order.file.transparent = arguments.has("--transparent");
-    order.file.outlines = arguments.has("--outlines");
+std::optional<ExportOrder> readChartOrder(const Arguments& arguments) {
+    ExportOrder order;
+    order.path = *arguments.value("-o");
+    order.command = arguments.command();
+    order.format = exporting::formatOfFile(order.path).value_or(Format::svg);
+    order.transparent = arguments.has("--transparent");
+    order.outlines = arguments.has("--outlines");
     const bool isRead = readSize(arguments, order) && readTheme(arguments, order);
     return isRead ? std::optional(order) : std::nullopt;
 }
 
-bool wantsMany(const Arguments& arguments, const publish::Order& order) {
+bool wantsMany(const Arguments& arguments, const ExportOrder& order) {
     if (arguments.has("--chart") || arguments.has("--space-time")) return false;
     const bool hasRange =
         arguments.has("--each") || arguments.has("--from") || arguments.has("--to");
     if (wantsDocument(arguments)) return hasRange || order.strip > 0;
     // A built-in lesson as a PDF is a handout.
-    if (order.file.format == Format::pdf && !arguments.has("--at") &&
+    if (order.format == Format::pdf && !arguments.has("--at") &&
         builtInLesson(arguments.rest().front()))
         return true;
-    return !exporting::isPicture(order.file.format) || order.strip > 0 ||
-           publish::isNumbered(order.file.path) || hasRange || arguments.has("--notes");
+    return !exporting::isPicture(order.format) || order.strip > 0 || order.isNumbered || hasRange ||
+           arguments.has("--notes");
 }
 
 }  // namespace lockstep::cli

@@ -4,19 +4,27 @@
 #include <optional>
 
 #include "cli/arguments.h"
-#include "publish/save.h"
+#include "publish/deck.h"
 
 namespace lockstep::cli {
 
+struct ExportOrder : publish::Plan {
+    std::string path;
+    bool transparent = false;
+    bool outlines = false;
+    bool isBuild = false;            // reveals a figure click by click
+    std::string command = "export";  // for messages
+};
+
 // What the options of `export` say. Nothing, and a line on standard error, if one cannot be
 // understood or does not go with another.
-std::optional<publish::Order> readOrder(const Arguments& arguments);
+std::optional<ExportOrder> readOrder(const Arguments& arguments);
 // The same for a comparison's chart, which has only a file, a size and a theme.
-std::optional<publish::Order> readChartOrder(const Arguments& arguments);
+std::optional<ExportOrder> readChartOrder(const Arguments& arguments);
 
 // Whether they speak of more than the one moment that a picture is of.
-bool wantsMany(const Arguments& arguments, const publish::Order& order);
+bool wantsMany(const Arguments& arguments, const ExportOrder& order);
 
-bool isCsv(const QString& path);
+bool isCsv(const std::string& path);
 
 }  // namespace lockstep::cli

@@ -10,6 +10,7 @@ target_link_libraries(lockstep_zip PRIVATE lockstep_options ZLIB::ZLIB)
 
 # The writers that the browser version shares. No Qt.
 add_library(lockstep_writers STATIC
+    file_options.cpp
     notes_page.cpp
     pptx.cpp
     pptx_animation.cpp
@@ -58,7 +59,7 @@ add_library(lockstep_exporting STATIC
 target_include_directories(lockstep_exporting SYSTEM PRIVATE ${LOCKSTEP_GIF_INCLUDE})
 target_link_libraries(lockstep_exporting
   PUBLIC lockstep_theme lockstep_writers
-  PRIVATE lockstep_resources lockstep_font_tools ${LOCKSTEP_GIF}
+  PRIVATE lockstep_resources lockstep_font_tools lockstep_bundled_fonts ${LOCKSTEP_GIF}
           ZLIB::ZLIB lockstep_io)
 
 # The MP4 encoder is an optional module that is loaded on demand; h264.h says why.

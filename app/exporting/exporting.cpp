@@ -42,13 +42,6 @@ QByteArray bytesOf(const drawing::Figure& figure, const ExportOptions& options,
     return bytes;
 }
 
-std::optional<double> sideIn(std::string_view words) {
-    const auto value = parseDouble(words);
-    const bool isWhole = value && *value >= 64 && *value <= 16384 &&
-                         *value == static_cast<double>(static_cast<int>(*value));
-    return isWhole ? value : std::nullopt;
-}
-
 std::string encodedPath(const QString& path) { return QFile::encodeName(path).toStdString(); }
 
 std::string_view viewOfBytes(const QByteArray& bytes) {
@@ -103,47 +96,10 @@ Result writeFile(const QString& path, const QByteArray& bytes) {
     return resultOf(io::writeFile(encodedPath(path), viewOfBytes(bytes)));
 }
 
-std::optional<Format> formatOf(const QString& path) {
-    const QString ending = QFileInfo(path).suffix().toLower();
-    for (const Format format : allFormats())
-        if (ending == endingOf(format)) return format;
-    return std::nullopt;
-}
+std::optional<Format> formatOf(const QString& path) { return formatOfFile(path.toStdString()); }
 
-std::optional<drawing::Size> parseSize(std::string_view words) {
-    const auto cross = words.find('x');
-    if (cross == std::string_view::npos) return std::nullopt;
-    const auto width = sideIn(words.substr(0, cross));
-    const auto height = sideIn(words.substr(cross + 1));
-    if (!width || !height) return std::nullopt;
-    return drawing::Size{*width, *height};
-}
+QString endingOf(Format format) { return QString::fromStdString(extensionOf(format)); }
 
-std::optional<double> parseScale(std::string_view words) {
-    const auto scale = parseDouble(words);
-    return scale && *scale >= 0.1 && *scale <= 16 ? scale : std::nullopt;
-}
-
-std::span<const Format> allFormats() {
-    static constexpr Format all[] = {Format::svg,  Format::pdf, Format::png, Format::pptx,
-                                     Format::html, Format::gif, Format::mp4, Format::vtt};
-    return all;
-}
-
-QString endingOf(Format format) { return nameOf(format).toLower(); }
-
-QString nameOf(Format format) {
-    switch (format) {
-        case Format::svg: return u"SVG"_s;
-        case Format::pdf: return u"PDF"_s;
-        case Format::png: return u"PNG"_s;
-        case Format::pptx: return u"PPTX"_s;
-        case Format::html: return u"HTML"_s;
-        case Format::gif: return u"GIF"_s;
-        case Format::mp4: return u"MP4"_s;
-        case Format::vtt: return u"VTT"_s;
-    }
-    return {};
-}
+QString nameOf(Format format) { return endingOf(format).toUpper(); }
 
 }  // namespace lockstep::exporting

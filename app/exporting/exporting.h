@@ -12,7 +12,7 @@
 #include <string_view>
 
 #include "drawing/figure.h"
-#include "exporting/frame.h"
+#include "exporting/file_options.h"
 #include "theme/theme.h"
 
 class QPainter;
@@ -53,11 +53,8 @@ QByteArray pagePdf(drawing::Size size, double scale, const QString& title,
 QImage toImage(const drawing::Figure& figure, const ExportOptions& options);
 
 // For command lines and dialogs. Nothing if the words cannot be understood.
-std::optional<Format> formatOf(const QString& path);             // by the ending
-std::optional<drawing::Size> parseSize(std::string_view words);  // 1280x720, 64 to 16384
-std::optional<double> parseScale(std::string_view words);        // 0.1 to 16
-QString nameOf(Format format);                                   // "SVG"
-QString endingOf(Format format);                                 // "svg"
-std::span<const Format> allFormats();
+std::optional<Format> formatOf(const QString& path);  // by the ending
+QString nameOf(Format format);                        // "SVG"
+QString endingOf(Format format);                      // "svg"
 
 }  // namespace lockstep::exporting

@@ -13,7 +13,7 @@ std::unique_ptr<Series> makeGif(const SeriesOptions& options);
 std::unique_ptr<Series> makeMp4(const SeriesOptions& options);
 std::unique_ptr<Series> makeCaptions(const SeriesOptions& options);
 
-// Font subsets from HarfBuzz, and arcs and (if asked for) text outlines from Qt.
+// Font subsets from HarfBuzz, and (if asked for) text outlines from Qt.
 SvgHooks qtSvgHooks(const theme::Theme& theme, bool outlines);
 
 }  // namespace lockstep::exporting

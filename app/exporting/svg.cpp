@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Connects the SVG writer to Qt and HarfBuzz.
-#include "exporting/font_tools.h"
 #include "exporting/formats.h"
+#include "exporting/svg_fonts.h"
 #include "theme/color_glyphs.h"
 #include "theme/figure_painter.h"
 
@@ -24,12 +24,7 @@ drawing::Path fromQtPath(const QPainterPath& path) {
 }  // namespace
 
 SvgHooks qtSvgHooks(const theme::Theme& theme, bool outlines) {
-    SvgHooks hooks;
-    hooks.subset = [](drawing::Face face, drawing::Weight weight,
-                      const std::set<char32_t>& letters) {
-        return fontSubset(theme::fontFile(face, weight).toStdString(), letters);
-    };
-    hooks.arcCurves = [](const drawing::Arc& arc) { return fromQtPath(theme::pathOf(arc)); };
+    SvgHooks hooks = embeddedFontHooks();
     if (!outlines) return hooks;
     hooks.outlines = [theme](const drawing::Text& text) -> std::optional<drawing::Path> {
         if (theme::hasColorGlyphs(QString::fromStdString(text.words),

@@ -80,7 +80,7 @@ bool isNameCharacter(char c) { return std::isalnum(static_cast<unsigned char>(c)
 std::vector<CardWord> wordsOfCard(const Figure& figure, const CueCard& card,
                                   const Mark** firstNamed = nullptr) {
     std::vector<CardWord> words;
-    if (card.startsOver) words.push_back({{"Starting over:", Weight::semibold, Ink::accent}});
+    if (card.startsOver) words.push_back({{"Starting over.", Weight::semibold, Ink::accent}});
     bool isBold = false;
     bool followsNoun = false;
     for (const std::string& written : script::splitAt(card.sentence, " ")) {
@@ -156,6 +156,7 @@ private:
                     last->style.fill.ink == run.ink) {
                     before->words += (&run == word.data() ? " " : "") + run.text;
                 } else {
+                    if (before && &run == word.data()) before->words += ' ';
                     text.label("text" + std::to_string(text.parts.size()), run.text, start, size,
                                run.weight, run.ink, Anchor::start);
                 }
@@ -412,6 +413,11 @@ void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing:
     text.role = Role::note;
     text.layer = Layer::front;
     text.place = place.corner();
+    // In PowerPoint, the sentence is one box of text that can be edited.
+    if (card.reason.empty()) {
+        const Rect inside = grown(Rect{0, 0, place.width, place.height}, -cuePadding + 3);
+        text.textBox = {TextRole::plain, {cuePadding, inside.y, inside.width, inside.height}};
+    }
     for (const Mark& link : layout.links)
         figure.marks.emplace_back(link).place = place.corner();
 }

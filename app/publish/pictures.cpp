@@ -3,10 +3,21 @@
 
 #include <algorithm>
 
+#include "builder/document_file.h"
 #include "builder/named_items.h"
+#include "exporting/file_options.h"
 #include "figures/picture.h"
 
 namespace lockstep::publish {
+
+std::string solutionFile(std::string path) {
+    const std::size_t last = path.find_last_of("./");
+    return path.insert(last != path.npos && path[last] == '.' ? last : path.size(), solutionSuffix);
+}
+
+bool isFigureFile(const std::string& path) {
+    return '.' + exporting::extensionOfFile(path) == builder::figureExtension;
+}
 
 double resolutionFor(const drawing::Figure& figure) {
     return std::max(figure.size.width, figure.size.height) < 640 ? 2 * pictureResolution

@@ -14,6 +14,11 @@ double resolutionFor(const drawing::Figure& figure);
 
 inline constexpr const char* solutionSuffix = "-solution";
 
+// "quiz-solution.pdf" for "quiz.pdf".
+std::string solutionFile(std::string path);
+// Whether the path is that of the builder's own format.
+bool isFigureFile(const std::string& path);
+
 struct DocumentPictures {
     drawing::Figure figure;
     std::optional<drawing::Figure> solution;  // of a worksheet, for a second file

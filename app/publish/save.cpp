@@ -3,7 +3,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QRegularExpression>
 #include <map>
 
 #include "exporting/figure_batch.h"
@@ -23,11 +22,6 @@ using slides::Slide;
 using namespace Qt::StringLiterals;
 
 Result cancelled() { return {u"canceled; nothing was written"_s}; }
-
-const QRegularExpression& numberForm() {
-    static const QRegularExpression form(u"%(0?)(\\d{0,2})d"_s);
-    return form;
-}
 
 Plan planOf(const Order& order) {
     return {order, order.file.format, order.file.theme, isNumbered(order.file.path)};
@@ -148,13 +142,10 @@ QString captionsPath(const QString& video) {
     return file.dir().filePath(file.completeBaseName() + u".vtt"_s);
 }
 
-bool isNumbered(const QString& path) { return QFileInfo(path).fileName().count(numberForm()) == 1; }
+bool isNumbered(const QString& path) { return exporting::hasNumberPattern(path.toStdString()); }
 
 QString numberedName(const QString& name, std::size_t number) {
-    const QRegularExpressionMatch match = numberForm().match(name);
-    const QString digits = QString::number(number).rightJustified(
-        match.captured(2).toInt(), match.captured(1).isEmpty() ? u' ' : u'0');
-    return QString(name).replace(match.capturedStart(), match.capturedLength(), digits);
+    return QString::fromStdString(exporting::withNumber(name.toStdString(), number));
 }
 
 Result save(const Order& order, const std::vector<Slide>& slides,

@@ -118,14 +118,10 @@ exporting::Result addBuildFiles(exporting::FigureBatch& batch, const builder::Bu
 
 }  // namespace
 
-bool isDocumentPath(const QString& path) {
-    return path.endsWith(QLatin1String(builder::figureExtension), Qt::CaseInsensitive);
-}
+bool isDocumentPath(const QString& path) { return isFigureFile(path.toStdString()); }
 
 QString solutionPath(const QString& path) {
-    const qsizetype dot = path.lastIndexOf(u'.');
-    return QString(path).insert(dot > path.lastIndexOf(u'/') ? dot : path.size(),
-                                QLatin1String(solutionSuffix));
+    return QString::fromStdString(solutionFile(path.toStdString()));
 }
 
 exporting::Result saveDocument(const builder::Document& document,

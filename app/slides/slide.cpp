@@ -156,8 +156,10 @@ Slide slideOnScreen(const session::Simulation& simulation) {
     Slide slide = shown ? slideOfCue(run, view, *shown) : slideOf(run, view);
     if (!simulation.presenter.speaks()) return slide;
     // The run's other slides need these, and its timeline has neither.
-    if (const auto* scenario = simulation.sandbox.example(); scenario && view.panels.empty())
-        slide.view.panels = scenario->panels;
+    if (view.panels.empty()) {
+        for (const std::string& name : simulation.sandbox.panels())
+            slide.view.panels.push_back({name, {}});
+    }
     const session::CueTable& cues = simulation.run.cues();
     if (simulation.sandbox.followsScenario())
         slide.cues = std::make_shared<session::CueTable>(*run, cues.content(), cues.notes());

@@ -261,10 +261,7 @@ std::string SvgParts::shapeOf(const Shape& shape, const std::string& attributes)
     if (const Path* path = std::get_if<Path>(&shape))
         return "<path" + attribute("d", pathData(*path)) + attributes + "/>";
     if (const Arc* arc = std::get_if<Arc>(&shape); arc && arc->sweep != 0)
-        return "<path" +
-               attribute("d",
-                         hooks_.arcCurves ? pathData(hooks_.arcCurves(*arc)) : pathData(*arc)) +
-               attributes + "/>";
+        return "<path" + attribute("d", pathData(*arc)) + attributes + "/>";
     return {};
 }
 

@@ -21,8 +21,6 @@ struct SvgHooks {
     std::function<std::string(drawing::Face, drawing::Weight, const std::set<char32_t>&)> subset;
     // If set, text is written as these paths instead, unless it returns none.
     std::function<std::optional<drawing::Path>(const drawing::Text&)> outlines;
-    // If set, arcs are written as these curves, exactly as the toolkit paints them.
-    std::function<drawing::Path(const drawing::Arc&)> arcCurves;
     // Set it if `outlines` can draw right-to-left text, whose widths the layout only estimates.
     drawing::TextMeasure measure;
 };

@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "resources.h"
-#include "theme/font_files.h"
+#include "theme/bundled_fonts.h"
 #include "theme/palette.h"
 
 namespace lockstep::theme {
@@ -62,10 +62,7 @@ void loadFonts() {
 QString familyName(Face face) { return QString::fromLatin1(fontFamily(face)); }
 
 QByteArray fontFile(Face face, Weight weight) {
-    initResources();
-    QFile file(u":/fonts/"_s + QLatin1String(fontFileName(face, weight)));
-    if (!file.open(QIODevice::ReadOnly)) return {};
-    return QByteArray::fromStdString(withoutLigatures(file.readAll().toStdString()));
+    return QByteArray::fromStdString(bundledFont(face, weight));
 }
 
 void warmLetters(QPainter& painter) {

@@ -5,7 +5,7 @@ add_library(lockstep_window STATIC
     focus_keys.cpp look.cpp main_window.cpp reach_thread.cpp run.cpp settings.cpp stage_view.cpp
     folder_lock.cpp background_writer.cpp live_lesson.cpp session.cpp side_by_side.cpp
     stage_menu.cpp start_page.cpp window_commands.cpp workspace.cpp workspace_columns.cpp
-    export/export_dialog.cpp export/export_subject.cpp dialogs/help_pages.cpp
+    export/export_dialog.cpp export/export_subject.cpp export/share_link.cpp dialogs/help_pages.cpp
     export/picture_data.cpp
     forms/field_editor.cpp forms/form_menu.cpp forms/form_popup.cpp forms/form_view.cpp forms/hosted_popups.cpp
     forms/form_fields.cpp forms/form_widget.cpp forms/in_place_editor.cpp

@@ -333,12 +333,15 @@ void WindowCommands::bindFileCommands() {
     bind("loadRows", [&rows] { rows.chooseAndLoad(); });
     bind("saveRows", [&rows] { rows.chooseAndSave(); });
     bind("copyText", [&files] { files.copyAsText(); });
+    bind("share", [&files] { files.copyLink(); });
     bind("export", [this] {
         if (author_.isEditing()) return author_.exportSlides();
         parts_.presenting.exportRun();
-        if (auto* dialog = parts_.window.findChild<ExportDialog*>())
-            dialog->offer(ExportDialog::tr("Make a figure with several frames, or a worksheet…"),
-                          find(u"makeFigure"_s));
+        auto* dialog = parts_.window.findChild<ExportDialog*>();
+        if (!dialog) return;
+        dialog->offer(ExportDialog::tr("Make a figure with several frames, or a worksheet…"),
+                      find(u"makeFigure"_s));
+        dialog->offer(ExportDialog::tr("Share as a link…"), find(u"share"_s));
     });
     bind("copyImage", [this] {
         copyPicture({figures::cropped(workspace_.stage().screenView().figure)});

@@ -68,7 +68,7 @@ lockstep_combine(lockstep script table)
 lockstep_combine(lockstep writers svg)
 lockstep_combine(lockstep exporting theme)
 lockstep_combine(lockstep teach authoring deck_import grades pack_files site)
-lockstep_combine(lockstep publish decks quiz)
+lockstep_combine(lockstep publish quiz)
 lockstep_combine(lockstep_window author builder compare grade hand_in program
   quiz teach)
 foreach(name builder cap cli figures_catalog session)

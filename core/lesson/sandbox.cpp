@@ -256,6 +256,7 @@ Sandbox readSandboxFile(std::string_view text, Faults& faults) {
                                  one.code("when", true)};
         })};
     sandbox.holdsBackMessages = file.yesNo("hold-back");
+    sandbox.panels = readReferences(file, "panels");
     sandbox.membersFact = file.textIfAny("members");
     sandbox.lookAhead = file.code("look-ahead", false);
     sandbox.events =

@@ -166,6 +166,8 @@ struct Sandbox {
     std::vector<Flaw> flaws = {};
     // Whether nodes receive a message first and deliver it later.
     bool holdsBackMessages = false;
+    // For a run that is neither a scenario nor a lesson's.
+    std::vector<Reference> panels = {};
     // The fact that lists the servers, where they can leave during a run.
     std::string membersFact = {};
     std::vector<EventEntry> events = {};

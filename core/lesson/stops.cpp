@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "lesson/choice_order.h"
 #include "lesson/run.h"
+#include "lesson/sandbox.h"
 #include "lesson/slide_figure.h"
 #include "lesson/stopwatch.h"
 
@@ -335,6 +336,8 @@ std::vector<Stop> stopsOf(const std::shared_ptr<Timeline>& run) {
         for (const Step step : run->notedStepsOn(branch)) {
             for (const Note& note : run->notesOn(branch, step)) {
                 stops.push_back(noteStop(note, run, branch, step));
+                stops.back().view.panels =
+                    builtInSandbox(run->topic().info().id).panels;
                 allFit = allFit && fitsCallout(note.text);
             }
         }

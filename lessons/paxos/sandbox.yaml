@@ -1,4 +1,5 @@
 # How the sandbox presents Paxos. See app/session/sandbox/README.md for the format.
+panels: [board, slots]
 scenarios:
   - name: Selling the last seat
     id: selling-the-last-seat

@@ -10,25 +10,25 @@
 #include <iterator>
 
 #include "support/paths.h"
+#include "theme/bundled_fonts.h"
 
 namespace lockstep {
 namespace {
 
 using namespace Qt::StringLiterals;
 
-QString familyOf(const QString& file) {
-    const int id = QFontDatabase::addApplicationFont(u":/fonts/"_s + file);
+QString familyOf(drawing::Face face, drawing::Weight weight) {
+    const int id = QFontDatabase::addApplicationFontFromData(
+        QByteArray::fromStdString(theme::bundledFont(face, weight)));
     return id < 0 ? QString() : QFontDatabase::applicationFontFamilies(id).value(0);
 }
 
 TEST(Resources, TheFontsAreInTheProgram) {
-    initResources();
-    for (const char* face : {"Regular", "Medium", "SemiBold", "Bold"}) {
-        const QString name = QString::fromLatin1(face);
-        EXPECT_TRUE(familyOf(u"Inter-"_s + name + u".otf"_s).startsWith(u"Inter"_s)) << face;
+    using enum drawing::Weight;
+    for (const drawing::Weight weight : {regular, medium, semibold, bold}) {
+        EXPECT_TRUE(familyOf(drawing::Face::words, weight).startsWith(u"Inter"_s));
+        EXPECT_EQ(familyOf(drawing::Face::code, weight), u"JetBrains Mono"_s);
     }
-    EXPECT_EQ(familyOf(u"JetBrainsMono-Regular.ttf"_s), u"JetBrains Mono"_s);
-    EXPECT_EQ(familyOf(u"JetBrainsMono-Bold.ttf"_s), u"JetBrains Mono"_s);
 }
 
 TEST(Resources, TheIconIsAPicture) {

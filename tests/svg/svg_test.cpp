@@ -46,9 +46,7 @@ TEST(PlainSvg, EmbedsTheSubsetThatTheCallerSupplies) {
 TEST(PlainSvg, UsesThePathsThatTheCallerSupplies) {
     SvgHooks hooks;
     hooks.outlines = [](const Text&) { return segment({1, 2}, {3, 4}); };
-    hooks.arcCurves = [](const Arc&) { return segment({5, 6}, {7, 8}); };
     const std::string svg = svgDocument(labeledArc(), {}, hooks);
-    EXPECT_THAT(svg, HasSubstr(R"(d="M5 6L7 8")"));
     EXPECT_THAT(svg, HasSubstr(R"(d="M1 2L3 4")"));
     EXPECT_THAT(svg, Not(HasSubstr("<text")));
 }

@@ -6,6 +6,7 @@
 #include "window/builder/builder_page.h"
 #include "window/builder/figure_screens.h"
 
+#include "window/export/share_link.h"
 #include "window/opened_window.h"
 
 namespace lockstep::testing {
@@ -151,7 +152,8 @@ TEST_F(Comparing, EachPairOfClickerKeysPlaysAndRewindsAPresentation) {
 }
 
 TEST_F(Comparing, ALinkHoldsTheWholeComparison) {
-    const QString link = window::comparisonLink(u"http://localhost/#/learn"_s, controller().text());
+    const QString link =
+        window::linkTo({u"compare"_s, controller().text()}, u"http://localhost/#/learn"_s);
     ASSERT_TRUE(link.startsWith(u"http://localhost/#/compare/"_s));
     const QByteArray packed =
         QByteArray::fromBase64(link.section(u'/', -1).toLatin1(), QByteArray::Base64UrlEncoding);

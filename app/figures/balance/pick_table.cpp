@@ -107,7 +107,9 @@ Panel pickTablePanel(const Scene& scene, const Moment& moment) {
     if (table.columns.empty()) table.columns.push_back({"1", width, "picks"});
     if (first > 1) table.footer = text::count(first - 1, "earlier pick") + " not shown";
     Panel panel = tablePanel("picks", std::move(table), scene.view, PanelKind::optional);
-    if (meaning) panel.frame.legend.push_back({"scores", meaning});
+    if (!meaning) return panel;
+    panel.frame.legend.emplace_back("scores", meaning);
+    panel.frame.worksheetLegend.emplace_back("scores", meaning);
     return panel;
 }
 

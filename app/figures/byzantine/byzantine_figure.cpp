@@ -155,6 +155,7 @@ void addTo(FigureCatalog& catalog) {
                         phaseFact,    preparesFact, commitsFact,  resultsFact};
     topic.editor = givenEditor(traitorGivens(), previewPanel, protocolChoices);
     topic.editor.addLabel = "Add a node";
+    topic.givenFacts = {traitorsFact};
     catalog.add(std::move(topic));
 }
 

@@ -159,6 +159,7 @@ Panel phasesPanel(const bft::World& world, std::size_t number, const ViewState& 
     panel.frame.legend = {{"sequence-" + std::to_string(number),
                            "Solid arrows show matching messages received for sequence number " +
                                std::to_string(number) + '.'}};
+    panel.frame.worksheetLegend = panel.frame.legend;
     return panel;
 }
 

@@ -313,7 +313,7 @@ CardGraph::Tier measureTier(CardGraph& cluster, std::size_t tier, Size least) {
         const NodeGraph::Node& node = cluster.graph.nodes[i];
         if (std::cmp_not_equal(node.tier, tier)) continue;
         const double name = textWidth(node.label, size::label, Weight::bold);
-        const Size body = stillBodySize(*cards.emplace_back(&cluster.cards[i]));
+        const Size body = fitBodyToFrame(*cards.emplace_back(&cluster.cards[i]));
         least = {std::max({least.width, std::min(maxCardName, name) + 12, body.width + 8}),
                  std::max(least.height, body.height)};
         limits.hasRoleLine = limits.hasRoleLine || !cards.back()->role.reveals.empty();

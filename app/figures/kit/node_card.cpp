@@ -287,7 +287,7 @@ double cardBodyHeight(std::size_t entries, std::size_t notes) {
     return entryPitch * static_cast<double>(entries) + cardNotePitch * static_cast<double>(notes);
 }
 
-Size stillBodySize(const NodeCard& card) {
+Size fitBodyToFrame(NodeCard& card) {
     constexpr std::size_t maxLines = 5;
     const std::size_t total = card.entries.size() + card.unlisted;
     double width = total > maxLines ? 64 : 0;
@@ -304,8 +304,13 @@ Size stillBodySize(const NodeCard& card) {
         x += own + 3;
         width = std::max(width, x - 3);
     }
-    for (const CardItem& note : card.notes)
-        width = std::max(width, smallWidth(wordingFor(note, maxStillText)));
+    for (CardItem& note : card.notes) {
+        const Phrase text = wordingFor(note, maxStillText);
+        std::erase_if(note.wordings,
+                      [&](const Phrase& one) { return smallWidth(one) > smallWidth(text); });
+        if (note.wordings.empty()) note.wordings = {text};
+        width = std::max(width, smallWidth(text));
+    }
     return {width + 1, cardBodyHeight(lines, card.notes.size())};
 }
 

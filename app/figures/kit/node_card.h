@@ -74,8 +74,9 @@ inline constexpr double maxCardName = 96;
 
 // The height of a body that holds this many lines.
 double cardBodyHeight(std::size_t entries, std::size_t notes = 0);
-// The body that a card needs in a frame, where it shows up to five lines.
-Size stillBodySize(const NodeCard& card);
+// Keeps the wording of each note that fits on one line of a frame, and returns the body that the
+// card needs there, where it shows up to five entries.
+Size fitBodyToFrame(NodeCard& card);
 
 void addNodeCard(Figure& figure, const NodeGraph::Node& node, const NodeCard& card,
                  const CardMetrics& metrics, const Names& names);

@@ -149,6 +149,7 @@ void addTo(FigureCatalog& catalog) {
                  .pace = 0.5,
                  .stateFacts = {"attempts", "delays", "open", "queue", "load", "tokens",
                                 "budget-left", "dependency"},
+                 .givenFacts = {"dependency"},
                  .framePanels = {"timeline"},
                  .measureFrame = measureFrame,
                  .timeStep = timeStep,

@@ -118,7 +118,9 @@ void addResultBadge(Figure& figure, const Scene& scene, RingFace& face) {
 bool hasVirtualNodes(const Scene& scene) {
     // On a lesson page, the ticks stay when the last server with several points leaves.
     const bool hadAny = scene.sizes.extraPoints > 0 && !scene.world.departed.empty();
-    return !scene.isSetUp && (scene.placement().ring.size() > scene.size() || hadAny);
+    // On a worksheet, each point needs a name that the student can read.
+    return !scene.isSetUp && !scene.view.needs.blanks &&
+           (scene.placement().ring.size() > scene.size() || hadAny);
 }
 
 double tickedBandHalf(double radius) { return radius > 70 ? 8.5 : 6.5; }

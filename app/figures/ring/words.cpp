@@ -275,12 +275,12 @@ void addHeadline(Figure& figure, const Scene& scene, const Rect& area) {
 
 Panel detailsPanel(const Scene& scene, Dock dock) {
     const protocol::ChangeKind kind = scene.world.change->kind;
-    const auto draw = [scene, kind](Figure& figure, const Rect& whole) {
+    const bool hasTable = !scene.isLookup && kind != protocol::ChangeKind::none &&
+                          kind != protocol::ChangeKind::otherKeys;
+    const auto draw = [scene, hasTable](Figure& figure, const Rect& whole) {
         const Rect area = around(whole.center(), {std::min(whole.width, 360.0), whole.height});
         if (scene.isLookup) return addRoute(figure, scene, area);
-        if (kind == protocol::ChangeKind::none || kind == protocol::ChangeKind::otherKeys ||
-            scene.isRebalancing())
-            return;
+        if (!hasTable || scene.isRebalancing()) return;
         // A row disappears with its answer.
         const ValueTable table = lastChangeTable(scene);
         const std::size_t first = figure.marks.size();
@@ -290,8 +290,9 @@ Panel detailsPanel(const Scene& scene, Dock dock) {
             figure.marks[first + i].reveals = table.rows[i].value.spoilers[0].fact;
     };
     const Size least{172, scene.world.dials.replicas > 1 ? 96.0 : 64.0};
-    return emptyOnWorksheet(
-        {"details", {{dock, least, {240, least.height + 8}}}, draw, PanelKind::optional});
+    const Panel panel{
+        "details", {{dock, least, {240, least.height + 8}}}, draw, PanelKind::optional};
+    return hasTable ? panel : emptyOnWorksheet(panel);
 }
 
 std::string counted(std::uint64_t count, const char* noun, const char* plural) {

@@ -360,7 +360,7 @@ Panel splitJobPanel(const World& world, const ViewState& view) {
     const DrawPanel draw = [&world, isBlank = view.needs.blanks](Figure& figure, const Rect& area) {
         SplitTimeline(figure, world, isBlank ? core::SplitJob() : world.split, area).draw();
     };
-    return {"workers", {{Dock::center, {372, 310}, {700, 430}}}, draw};
+    return {"workers", {{Dock::center, {372, 260}, {700, 430}}}, draw};
 }
 
 }  // namespace lockstep::figures::scale

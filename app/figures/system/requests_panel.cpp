@@ -308,7 +308,10 @@ Panel requestsPanel(const Moment& moment, const ViewState& view) {
              balance::healthy(world.pool, id) ? linkTo(server) : LinkState::unused});
     }
     addRequests(servers.stations, world);
-    graph.groups.push_back({{"heading", "servers"}, serversTitle(servers), stages.size()});
+    graph.groups.push_back({{"heading", "servers"}, text::noun(count, "Server"), stages.size()});
+    graph.groups.back().liveTitle = [title = serversTitle(servers)](std::span<const Occupancy>) {
+        return Phrase(title);
+    };
     graph.columns.push_back(std::move(servers));
     return stationPanel("requests", std::move(graph), moment, view, Dock::center,
                         world.hasShards() ? 450 : 620);

@@ -105,8 +105,8 @@ void SandboxController::noteUserSteps(const Timeline::Savepoint& before) {
 
 std::vector<std::string> SandboxController::panels() const {
     std::vector<std::string> names;
-    if (!example_) return names;
-    for (const lesson::Reference& panel : example_->panels)
+    if (!example_ && (flow_.showsPage() || !run_.hasTimeline())) return names;
+    for (const lesson::Reference& panel : example_ ? example_->panels : content().panels)
         names.push_back(panel.name);
     return names;
 }

@@ -2,7 +2,6 @@
 #include "window/builder/figure_files.h"
 
 #include <QDir>
-#include <QFileDialog>
 #include <QMessageBox>
 #include <utility>
 
@@ -15,6 +14,7 @@
 #include "window/export/export_dialog.h"
 #include "window/runs/run_files.h"
 #include "window/widgets/banner.h"
+#include "window/widgets/save_path.h"
 
 namespace lockstep::window {
 
@@ -202,14 +202,11 @@ bool FigureFiles::saveAs(const QString& path) {
 
 void FigureFiles::chooseAndSave() {
     const QString extension = QString::fromUtf8(builder::figureExtension);
-    QFileDialog dialog(banner_.window(), tr("Save for editing"),
-                       file_.path.isEmpty() ? settings_.lastFolder() : QFileInfo(file_.path).path(),
-                       tr("Editable figure (*%1)").arg(extension));
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(extension);
-    dialog.selectFile(baseName() + extension);
-    if (dialog.exec() != QDialog::Accepted || dialog.selectedFiles().isEmpty()) return;
-    const QString path = dialog.selectedFiles().front();
+    const QDir folder(file_.path.isEmpty() ? settings_.lastFolder() : QFileInfo(file_.path).path());
+    const QString path = askSavePath(banner_.window(), tr("Save for editing"),
+                                     folder.filePath(baseName() + extension),
+                                     tr("Editable figure (*%1)").arg(extension));
+    if (path.isEmpty()) return;
     if (publish::isDocumentPath(path))
         saveAs(path);
     else

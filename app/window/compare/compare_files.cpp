@@ -4,14 +4,15 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QFileDialog>
-#include <QInputDialog>
 
 #include "drawing/transform.h"
 #include "experiment/experiment_file.h"
 #include "figures/plot_figure.h"
 #include "io/atomic_write.h"
 #include "lesson/comparison_block.h"
+#include "window/export/share_link.h"
 #include "window/runs/run_files.h"
+#include "window/widgets/save_path.h"
 
 namespace lockstep::window {
 
@@ -25,16 +26,6 @@ bool hasComments(const std::string& yaml) {
 }
 
 }  // namespace
-
-QString comparisonLink(const QString& site, const std::string& comparison) {
-    constexpr qsizetype maxLinkLength = 64'000;
-    // qCompress() puts a length of four bytes before the zlib stream.
-    const QByteArray packed = qCompress(QByteArray::fromStdString(comparison)).mid(4);
-    const QString link = site.section(u'#', 0, 0) + u"#/compare/"_s +
-                         QString::fromLatin1(packed.toBase64(QByteArray::Base64UrlEncoding |
-                                                             QByteArray::OmitTrailingEquals));
-    return link.size() <= maxLinkLength ? link : QString();
-}
 
 bool CompareFiles::open(const QString& path) {
     QString error;
@@ -56,11 +47,8 @@ QString CompareFiles::baseName() const {
 }
 
 QString CompareFiles::askWhereToSave(const QString& filter, const QString& extension) const {
-    QFileDialog dialog(banner_.window(), tr("Save as"), settings_.lastFolder(), filter);
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(extension);
-    dialog.selectFile(baseName() + extension);
-    return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().front() : QString();
+    return askSavePath(banner_.window(), tr("Save as"),
+                       QDir(settings_.lastFolder()).filePath(baseName() + extension), filter);
 }
 
 bool CompareFiles::write(const QString& path, const std::string& bytes) {
@@ -129,20 +117,7 @@ Picture CompareFiles::chartPicture() const {
 }
 
 void CompareFiles::copyLink() {
-    const QString site =
-        QInputDialog::getText(banner_.window(), tr("Share as a link"),
-                              tr("Links open in the browser version, which Teach › Publish "
-                                 "creates.\nEnter the address of that site:"),
-                              QLineEdit::Normal, settings_.siteAddress())
-            .trimmed();
-    if (site.isEmpty()) return;
-    settings_.setSiteAddress(site);
-    const QString link = comparisonLink(site, controller_.sharedText());
-    if (link.isEmpty())
-        return banner_.complain(
-            tr("This comparison is too large for a link. Save it as a file instead."));
-    QApplication::clipboard()->setText(link);
-    banner_.inform(tr("Copied the link."));
+    copyLinkTo({u"compare"_s, controller_.sharedText()}, settings_, banner_);
 }
 
 void CompareFiles::addExports(QMenu& menu) {

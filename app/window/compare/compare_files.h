@@ -11,9 +11,6 @@
 
 namespace lockstep::window {
 
-// The address at which the browser version at `site` opens a comparison. Empty if it is too long.
-QString comparisonLink(const QString& site, const std::string& comparison);
-
 // Errors go to the banner.
 class CompareFiles final : public QObject {
 public:

@@ -4,7 +4,6 @@
 #include <QButtonGroup>
 #include <QDateTime>
 #include <QDir>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QFormLayout>
 #include <QLabel>
@@ -20,6 +19,7 @@
 #include "window/widgets/announce.h"
 #include "window/widgets/message_label.h"
 #include "window/widgets/roles.h"
+#include "window/widgets/save_path.h"
 
 namespace lockstep::window {
 
@@ -166,12 +166,10 @@ void HandInDialog::chooseFile() {
         showError(QString::fromStdString(error));
         return;
     }
-    QFileDialog chooser(this, tr("Save results"),
-                        QDir(Settings().lastFolder()).filePath(suggestedFileName()),
-                        tr("Results files (*.txt)"));
-    chooser.setAcceptMode(QFileDialog::AcceptSave);
-    chooser.setDefaultSuffix(u"txt"_s);
-    if (chooser.exec() == Accepted) saveAs(chooser.selectedFiles().value(0));
+    const QString path = askSavePath(this, tr("Save results"),
+                                     QDir(Settings().lastFolder()).filePath(suggestedFileName()),
+                                     tr("Results files (*.txt)"));
+    if (!path.isEmpty()) saveAs(path);
 }
 
 bool HandInDialog::saveAs(QString path) {

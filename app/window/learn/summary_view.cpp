@@ -2,7 +2,6 @@
 #include "window/learn/summary_view.h"
 
 #include <QDir>
-#include <QFileDialog>
 #include <QFrame>
 
 #include "publish/summary_pdf.h"
@@ -13,6 +12,7 @@
 #include "window/widgets/message_label.h"
 #include "window/widgets/plain_text.h"
 #include "window/widgets/roles.h"
+#include "window/widgets/save_path.h"
 #include "window/widgets/still_figure.h"
 
 namespace lockstep::window {
@@ -86,11 +86,9 @@ void SummaryView::setCourse(const ShelfCourse& course, const ShelfCourse* next) 
 
 void SummaryView::chooseAndExport() {
     const QString name = QString::fromStdString(course_->course.topic) + u"-summary.pdf"_s;
-    QFileDialog dialog(this, tr("Export as PDF"), QDir(Settings().lastFolder()).filePath(name),
-                       tr("PDF (*.pdf)"));
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(u"pdf"_s);
-    if (dialog.exec() == QDialog::Accepted) exportTo(dialog.selectedFiles().constFirst());
+    const QString path = askSavePath(
+        this, tr("Export as PDF"), QDir(Settings().lastFolder()).filePath(name), tr("PDF (*.pdf)"));
+    if (!path.isEmpty()) exportTo(path);
 }
 
 void SummaryView::exportTo(const QString& path) {

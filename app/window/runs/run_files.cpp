@@ -25,6 +25,7 @@
 #include "script/saved_text.h"
 #include "script/text.h"
 #include "session/library/progress_archive.h"
+#include "window/export/share_link.h"
 #include "window/lesson/panel.h"
 #include "window/runs/deck_dialog.h"
 #include "window/runs/run_opening.h"
@@ -378,6 +379,16 @@ void FileActions::copyAsText() {
     banner_.inform(session_.isSettingUp()
                        ? tr("Starting state copied to the clipboard as a script.")
                        : tr("Run copied to the clipboard as a script that replays to this step."));
+}
+
+void FileActions::copyLink() {
+    // A script has neither the sentences nor the panels of its scenario, so a link names it.
+    const auto* scenario = session_.simulation().sandbox.example();
+    const QString query = session_.isSettingUp() ? u"?setup"_s
+                          : scenario ? u"?scenario="_s + QString::fromStdString(scenario->id)
+                                     : QString();
+    copyLinkTo({u"run"_s, recordingOf(*session_.shownTimeline()).toStdString(), query}, settings_,
+               banner_);
 }
 
 void FileActions::fillRecent(QMenu& menu) {

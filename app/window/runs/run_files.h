@@ -43,6 +43,7 @@ public:
     // To the file that the run has; asks for one where it has none, or not one to be written over.
     void save();
     void copyAsText();
+    void copyLink();
     void fillRecent(QMenu& menu);
     // These ask for a file that holds the progress in all lessons.
     void exportProgress();
