@@ -190,7 +190,7 @@ PanelLayout layOutPanels(const std::vector<const Panel*>& panels, Size space, do
     const Arrangement& best = *std::max_element(
         all.begin(), all.end(), [&](const auto& a, const auto& b) { return fitOf(a) < fitOf(b); });
     const auto [fit, preferredFit] = fitOf(best);
-    constexpr double leastShare = 0.86;
+    const double leastShare = squeeze == Squeeze::both ? slideSqueeze : 0.86;
     Size least = totalSize(best, tightSpacing, footer);
     const auto isBeside = [](const Placement& one) { return one.dock == Dock::right; };
     if (squeeze == Squeeze::both) least = {least.width * leastShare, least.height * leastShare};

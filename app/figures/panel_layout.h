@@ -9,6 +9,9 @@ namespace lockstep::figures {
 // its size. A phone lacks width, and a slide may lack both.
 enum class Squeeze : std::uint8_t { none, width, both };
 
+// The share of its minimum size that a panel gets, at least, on a slide.
+inline constexpr double slideSqueeze = 0.81;
+
 struct PanelLayout {
     double scale = 1;                  // below 1 if the panels' minimum sizes do not fit
     std::vector<drawing::Rect> areas;  // one for each panel, before scaling

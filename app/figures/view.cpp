@@ -65,7 +65,7 @@ Panels choosePanels(const Diagram& diagram, const View& view, double footer) {
         // Sentences point at a scenario's second panel too, so a slide is squeezed to keep it.
         const bool keepsSecond = view.isSlide && view.hasCueSpace && named.size() > 1;
         Panels chosen{named.front()};
-        if (keepsSecond) chosen = withOptional(chosen, {named[1]}, view, footer, 0.81);
+        if (keepsSecond) chosen = withOptional(chosen, {named[1]}, view, footer, slideSqueeze);
         return withOptional(chosen, named, view, footer, view.minScale);
     }
 

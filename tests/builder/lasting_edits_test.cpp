@@ -86,6 +86,52 @@ protected:
         });
     }
 
+    // Rewords some labels and gives some items callouts, each with a text of its own.
+    void editAtRandom(Random& random) {
+        const PlacedFrame placed = editor->composition().frames.back();
+        editor->edit([&](Document& next) {
+            Frame& frame = next.frames.back();
+            frame.callouts.clear();
+            int count = 0;
+            for (const PlacedLabel& label : placed.labels) {
+                if (label.name.empty() && random.below(4) == 0)
+                    frame.labels[label.key] = "@" + std::to_string(++count);
+            }
+            if (!placed.items.empty())
+                frame.callouts.push_back(
+                    {placed.items[random.below(placed.items.size())].item, "@0"});
+        });
+    }
+    // The texts of those edits that are drawn.
+    std::set<std::string> drawnEdits() {
+        std::set<std::string> texts;
+        for (const drawing::Mark& mark : editor->composition().figure.marks) {
+            for (const drawing::Part& part : mark.parts) {
+                const auto* text = std::get_if<drawing::Text>(&part.shape);
+                if (text && text->words.starts_with('@')) texts.insert(text->words);
+            }
+        }
+        return texts;
+    }
+    // Those whose items the same figure has without any edits.
+    std::set<std::string> editsWithItems() {
+        const Frame frame = editor->document().frames.back();
+        Document plain = editor->document();
+        plain.frames.back().labels.clear();
+        plain.frames.back().callouts.clear();
+        const PlacedFrame placed =
+            compose(plain, *drawn.find(plain.run->topic().info().id)).frames.back();
+        std::set<std::string> texts;
+        for (const auto& [key, text] : frame.labels)
+            if (text.starts_with('@') &&
+                std::ranges::contains(placed.labels, key, &PlacedLabel::key))
+                texts.insert(text);
+        for (const figures::Callout& callout : frame.callouts)
+            if (std::ranges::contains(placed.items, callout.item, &FrameItem::item))
+                texts.insert(callout.text);
+        return texts;
+    }
+
     Catalog topics = allTopics();
     figures::FigureCatalog drawn = figures::allFigures();
     std::optional<BuilderController> editor;
@@ -113,6 +159,30 @@ TEST_F(LastingEdits, MovedLabelsFollowTheirItemsThroughRandomChanges) {
         }
     }
     EXPECT_GT(checked, 100U);
+}
+
+TEST_F(LastingEdits, EveryStandardFigureKeepsRandomEditsThroughAnotherSeed) {
+    Random random(7);
+    std::size_t kept = 0;
+    for (const GalleryEntry& entry : gallery()) {
+        SCOPED_TRACE(entry.id);
+        open(entry.text);
+        editor->edit([](Document& next) { next.isWorksheet = false; });
+        editAtRandom(random);
+        const std::set<std::string> before = drawnEdits();
+        const Scenario original = editor->document().run->setup().scenario;
+        Scenario changed = original;
+        changed.seed += 1 + random.below(50);
+        if (!editor->restartWith(changed).empty()) continue;  // its actions need that seed
+        EXPECT_THAT(drawnEdits(), ::testing::IsSupersetOf(editsWithItems()));
+        kept += drawnEdits().size();
+
+        // An edit whose item has gone is saved too, and returns with it.
+        open(writeDocument(editor->document()));
+        ASSERT_EQ(editor->restartWith(original), "");
+        EXPECT_THAT(drawnEdits(), ::testing::IsSupersetOf(before));
+    }
+    EXPECT_GT(kept, 300U);
 }
 
 TEST_F(LastingEdits, AWorksheetAndAnotherSizeKeepMovedLabels) {

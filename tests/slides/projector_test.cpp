@@ -78,9 +78,8 @@ TEST(LiveRun, EveryScenarioKeepsItsLayoutAndItsTextSize) {
                 Projector projector{screen};
                 projector.presentRun(id, i);
                 const figures::PanelLayout first = projector.layout();
-                const double widePoints = first.areas.size() > 1 ? 15 : 16;
                 EXPECT_GE(first.scale * projector.deck->placement().labelPoints,
-                          screen.width == 1280 ? widePoints : 14.5);
+                          screen.width == 1280 ? 16 : 14.5);
                 bool isSame = true;
                 for (int step = 0; step < 150 && projector.simulation.run.step(); ++step)
                     if (step % 5 == 0) isSame = isSame && projector.layout().areas == first.areas;

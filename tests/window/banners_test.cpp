@@ -3,6 +3,8 @@
 // only at what is painted.
 #include <QDir>
 #include <QMessageBox>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSplitterHandle>
 #include <QToolButton>
 #include <map>
@@ -275,6 +277,18 @@ TEST_F(Banners, OnTheProjectorTheyNeitherCoverNorResizeTheDiagram) {
     ASSERT_NE(close, nullptr);
     EXPECT_EQ(unclippedArea(audience()->view()), diagram);
     EXPECT_FALSE(unclippedArea(*close->parentWidget()).intersects(diagram));
+
+    // A message that needs more than the title's space scrolls.
+    audience()->shownSession().tell(markup);
+    settleLayout();
+    const auto* area = audience()->findChild<QScrollArea*>(u"notices"_s);
+    ASSERT_NE(area, nullptr);
+    EXPECT_EQ(unclippedArea(audience()->view()), diagram);
+    EXPECT_FALSE(unclippedArea(*area).intersects(diagram));
+    area->verticalScrollBar()->triggerAction(QAbstractSlider::SliderToMaximum);
+    const std::vector<PaintedRun> end = findPainted(*audience(), u"A second line."_s);
+    ASSERT_FALSE(end.empty());
+    EXPECT_TRUE(unclippedArea(*area).contains(end.back().bounds.adjusted(1, 1, -1, -1)));
 }
 
 TEST_F(Banners, APresentationShowsThemOverTheTitleOrOnlyToThePresenter) {
@@ -282,8 +296,9 @@ TEST_F(Banners, APresentationShowsThemOverTheTitleOrOnlyToThePresenter) {
     ASSERT_TRUE(QTest::qWaitForWindowActive(audience()));
     expectReadableAndClose(*audience(), u"Use the arrow keys or a clicker."_s);
     EXPECT_EQ(audience()->player().view().number, 0) << "closing it is no click on the slide";
-    audience()->shownSession().tell(markup);
-    expectReadableAndClose(*audience(), markup);
+    const QString twoLines = u"<b>R&D</b> &amp; <img src=x>\nA second line."_s;
+    audience()->shownSession().tell(twoLines);
+    expectReadableAndClose(*audience(), twoLines);
     typeText("12");
     expectReadableAndClose(*audience(), u"Go to slide 12 (Enter)"_s);
 

@@ -190,7 +190,8 @@ private:
     static constexpr std::size_t manyChannels = 12;
 
     GraphTraffic cardTraffic() const {
-        GraphTraffic traffic = liveTrafficOf(moment_, cluster_.style);
+        GraphTraffic traffic =
+            (cluster_.graph.isFrame ? trafficOf : liveTrafficOf)(moment_, cluster_.style);
         editTraffic(traffic, view_.edits.get());
         const auto& nodes = cluster_.graph.nodes;
         for (GraphMessage& message : traffic.messages) {

@@ -267,7 +267,8 @@ private:
                     std::min(tallySize(cluster_.tallySlots).width, cell - counterWidth - cardGap);
             if (tally < narrowestTally()) tally = 0;
             resize(tier, cell - (tally > 0 ? tally + cardGap : 0),
-                   0.6 * (area.height - rowsHeight() - liveRowGap));
+                   0.6 * (area.height - rowsHeight() -
+                          (graph_.isFrame ? cluster_.minRowGap : liveRowGap)));
         }
         const double top = area.y + topRowHeight() - layout_.metrics[0].size.height / 2;
         const double bottom =

@@ -87,7 +87,6 @@ private:
         if (hasAddButton(scene_)) addBinButton(figure_, scene_, rectOf(bins_.size()));
         const BinRow row{[this](std::size_t slot) { return xOf(slot); }, names_.texts, binWidth(),
                          top_, air_};
-        const Answers answers(figure_.marks);
         if (!cell_ || !scene_.isRebalancing()) addFlows(figure_, scene_, row);
         if (scene_.isLookup) addPick(figure_, scene_, row);
         if (cell_) {

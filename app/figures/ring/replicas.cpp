@@ -109,8 +109,10 @@ void restyleChips(Figure& figure, const std::vector<ItemId>& chips, const char* 
         if (std::ranges::count(chips, mark.id) == 0) continue;
         mark.description += revealing(ownerFact, remark);
         for (Part& part : mark.parts) {
-            if (part.key == "body") part.style = styleOf(part.style.stroke.ink);
             if (part.key == "text") part.style.fill = Ink::text;
+            if (part.key != "body") continue;
+            part.style = styleOf(part.style.stroke.ink);
+            part.role = PartRole::emphasis;
         }
     }
 }

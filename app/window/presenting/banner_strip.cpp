@@ -4,7 +4,6 @@
 #include <QEvent>
 #include <algorithm>
 
-#include "window/widgets/notice_area.h"
 #include "window/widgets/roles.h"
 
 namespace lockstep::window {
@@ -12,6 +11,7 @@ namespace lockstep::window {
 BannerStrip::BannerStrip(const std::vector<QWidget*>& banners, QWidget* parent)
     : QWidget(parent), banners_(banners), area_(new NoticeArea(*columnIn(this), 0, banners)) {
     layout()->setAlignment(Qt::AlignTop);
+    area_->setObjectName("notices");
     area_->installEventFilter(this);
     for (QWidget* banner : banners_) {
         const QMargins margins = banner->layout()->contentsMargins();
@@ -23,6 +23,7 @@ BannerStrip::BannerStrip(const std::vector<QWidget*>& banners, QWidget* parent)
 void BannerStrip::coverTitle(QSize size) {
     for (QWidget* banner : banners_)
         banner->setMinimumHeight(size.height());
+    area_->limitHeight(size.height());
     resize(size.width(), height());
     fit();
 }

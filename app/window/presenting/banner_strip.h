@@ -5,13 +5,15 @@
 #include <QWidget>
 #include <vector>
 
+#include "window/widgets/notice_area.h"
+
 namespace lockstep::window {
 
 class BannerStrip final : public QWidget {
 public:
     BannerStrip(const std::vector<QWidget*>& banners, QWidget* parent);
 
-    // A banner hides the whole title. It is higher only if its text would be cut off.
+    // A banner hides the whole title. Text that needs more space scrolls.
     void coverTitle(QSize size);
 
 protected:
@@ -21,7 +23,7 @@ private:
     void fit();
 
     std::vector<QWidget*> banners_;
-    QWidget* area_ = nullptr;
+    NoticeArea* area_ = nullptr;
 };
 
 }  // namespace lockstep::window

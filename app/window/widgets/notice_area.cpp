@@ -35,6 +35,11 @@ void NoticeArea::prefer(QWidget& slot) {
     slot.installEventFilter(this);
 }
 
+void NoticeArea::limitHeight(int height) {
+    heightLimit_ = height;
+    fit();
+}
+
 void NoticeArea::place() {
     const bool usesSlot = slot_ && slot_->isVisible();
     if (usesSlot == (parentWidget() == slot_)) return;
@@ -47,7 +52,7 @@ void NoticeArea::fit() {
     const int needed = rows->isEmpty()             ? 0
                        : rows->hasHeightForWidth() ? rows->totalHeightForWidth(width())
                                                    : rows->totalSizeHint().height();
-    const int limit = window()->height() * 2 / 5;
+    const int limit = std::min(heightLimit_, window()->height() * 2 / 5);
     setVerticalScrollBarPolicy(needed > limit ? Qt::ScrollBarAlwaysOn : Qt::ScrollBarAlwaysOff);
     setFixedHeight(std::min(needed, limit));
 }

@@ -18,6 +18,8 @@ public:
     // Moves into this widget's layout whenever it is visible. Below a diagram, which can give up
     // the space, a banner then moves no control.
     void prefer(QWidget& slot);
+    // It scrolls instead of growing past this height.
+    void limitHeight(int height);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -29,6 +31,7 @@ private:
 
     QBoxLayout& home_;
     int index_;
+    int heightLimit_ = QWIDGETSIZE_MAX;
     QPointer<QWidget> slot_;
 };
 
