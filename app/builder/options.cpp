@@ -139,13 +139,15 @@ Form optionsForm(BuilderController& controller) {
     const auto setTheme = [&controller](Theme kind) {
         controller.edit([kind](Document& next) { next.theme = kind; });
     };
-    options.addList("theme", "Theme", document.theme,
-                    {{Theme::light, "Light"},
-                     {Theme::dark, "Dark"},
-                     {Theme::projector, "Projector"},
-                     {Theme::print, "Print"},
-                     {Theme::mono, "Black and white"}},
-                    setTheme);
+    options
+        .addList("theme", "Theme", document.theme,
+                 {{Theme::light, "Light"},
+                  {Theme::dark, "Dark"},
+                  {Theme::projector, "Projector"},
+                  {Theme::print, "Print"},
+                  {Theme::mono, "Black and white"}},
+                 setTheme)
+        .isHalfWidth = false;
     return options.form();
 }
 

@@ -60,7 +60,7 @@ target_sources(lockstep_figures_tables PRIVATE kit/station_graph.cpp kit/station
 target_link_libraries(lockstep_figures_tables PUBLIC lockstep_figures_catalog)
 
 add_library(lockstep_figures_cards STATIC kit/given_editor.cpp
-  kit/ring_edits.cpp kit/ring_graph.cpp kit/ring_scale.cpp kit/verdict_list.cpp)
+  kit/ring_arrows.cpp kit/ring_edits.cpp kit/ring_graph.cpp kit/ring_scale.cpp kit/verdict_list.cpp)
 target_link_libraries(lockstep_figures_cards PUBLIC lockstep_figures_tables
   PRIVATE lockstep_figures_rings)
 

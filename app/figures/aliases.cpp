@@ -25,6 +25,8 @@ constexpr ItemAlias renames[] = {
     // balance
     {"request/*", {"reply/$1"}},
     {"route/*", {"link/$1"}},
+    // breaker
+    {"column/failure count", {"column/failures"}},
     // cap
     {"store/*", {"result/$1"}},
     // detector

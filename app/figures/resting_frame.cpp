@@ -47,7 +47,8 @@ bool isEmptyText(const Part& part) {
 std::vector<Mark> withoutAnswers(std::vector<Mark> marks,
                                  const std::vector<std::string>& givenFacts) {
     for (Mark& mark : marks) {
-        const bool isGiven = mark.reveals.empty() || std::ranges::contains(givenFacts, mark.reveals);
+        const bool isGiven =
+            mark.reveals.empty() || std::ranges::contains(givenFacts, mark.reveals);
         if (mark.isAnswer || !isGiven) mark.parts.clear();
         std::erase_if(mark.parts, [](const Part& part) { return part.isAnswer; });
         std::ranges::move(mark.blanks, std::back_inserter(mark.parts));
@@ -85,15 +86,9 @@ Mark outlineOf(const std::vector<Mark>& solution, const std::string& panel, cons
     return box;
 }
 
-}  // namespace
-
-void bringToRest(Panel& panel, const Needs& needs, const std::vector<std::string>& givenFacts) {
-    if (!needs.still || !panel.draw) return;
-    const OnWorksheet form = needs.blanks ? panel.frame.onWorksheet : OnWorksheet::asDrawn;
-    if (form != OnWorksheet::asDrawn) panel.frame.legend = panel.frame.worksheetLegend;
-    panel.drawAlone = {};
-    panel.draw = [draw = std::move(panel.draw), name = panel.name, form, givenFacts](
-                     Figure& figure, const Rect& area) {
+DrawPanel atRest(DrawPanel draw, const std::string& name, OnWorksheet form,
+                 const std::vector<std::string>& givenFacts) {
+    return [draw = std::move(draw), name, form, givenFacts](Figure& figure, const Rect& area) {
         const auto first = std::ssize(figure.marks);
         draw(figure, area);
         std::vector<Mark> own(std::make_move_iterator(figure.marks.begin() + first),
@@ -104,6 +99,19 @@ void bringToRest(Panel& panel, const Needs& needs, const std::vector<std::string
         if (form == OnWorksheet::empty) own = {outlineOf(own, name, area)};
         std::ranges::move(own, std::back_inserter(figure.marks));
     };
+}
+
+}  // namespace
+
+void bringToRest(Panel& panel, const Needs& needs, const std::vector<std::string>& givenFacts) {
+    if (!needs.still || !panel.draw) return;
+    const OnWorksheet form = needs.blanks ? panel.frame.onWorksheet : OnWorksheet::asDrawn;
+    if (form != OnWorksheet::asDrawn) panel.frame.legend = panel.frame.worksheetLegend;
+    panel.drawAlone = {};
+    panel.draw = atRest(std::move(panel.draw), panel.name, form, givenFacts);
+    // The gutter has only the names of a table's rows, which even an empty table keeps.
+    if (DrawPanel& gutter = panel.frame.drawGutter; gutter && form != OnWorksheet::asDrawn)
+        gutter = atRest(std::move(gutter), panel.name, OnWorksheet::withoutAnswers, givenFacts);
 }
 
 }  // namespace lockstep::figures

@@ -26,11 +26,16 @@ std::map<Importance, std::vector<std::size_t>> rankCues(const std::vector<Cue>& 
         if (cue.source == Cue::Source::violation)
             return toldViolations.insert(cue.sentence).second ? Importance::outcome
                                                               : Importance::repeated;
-        if (cue.source == Cue::Source::action) return Importance::action;
+        // The answer that follows an action tells it too.
+        if (cue.source == Cue::Source::action)
+            return (&cue + 1)->source == Cue::Source::answer ? Importance::first
+                                                             : Importance::action;
         if (cue.source == Cue::Source::answer) return Importance::answer;
         const void* kind = cue.event ? cue.event->kind : nullptr;
         if (cue.situation) kind = cue.situation->spec;
-        const bool isMilestone = !cue.label.empty();
+        // A situation that is neither trouble nor recovery only says that nothing has changed.
+        const bool isMilestone =
+            !cue.label.empty() && (!cue.situation || cue.ink != drawing::Ink::text);
         if (!toldKinds.insert(kind).second)
             return isMilestone ? Importance::first : Importance::repeated;
         return isMilestone ? Importance::firstMilestone : Importance::first;
@@ -63,12 +68,23 @@ std::vector<Slide> slidesOfCues(const std::shared_ptr<Timeline>& run, const std:
     return slides;
 }
 
+// What happens, without its cause or effect. Empty if that is the whole sentence, or too long.
+std::string mainClause(const std::string& sentence) {
+    constexpr std::size_t maxLength = 48;
+    std::size_t end = std::string::npos;
+    for (const char* joint : {", because ", ", so ", ", and ", ", but ", ", which ", ". "})
+        end = std::min(end, sentence.find(joint));
+    return end <= maxLength ? sentence.substr(0, end) : std::string();
+}
+
 }  // namespace
 
 std::string titleOf(const Cue& cue, const Timeline& run) {
     if (cue.sentence.empty()) return {};
     // The cues that follow a note have its options, but not its title.
-    const std::string& own = cue.source == Cue::Source::note ? cue.options.title : cue.label;
+    const std::string own = cue.source == Cue::Source::note ? cue.options.title
+                            : cue.label.empty()             ? mainClause(cue.plainSentence())
+                                                            : cue.label;
     return own.empty() ? run.topic().info().title : own;
 }
 

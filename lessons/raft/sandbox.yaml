@@ -778,6 +778,14 @@ answers:
     otherwise: "{server} is running again, but no leader can reach a majority yet."
     why: The cluster can elect a leader and commit writes whenever a majority of its servers can communicate.
   - after: network.healed
+    if: count(*.role = leader) = 2 and dial.check-quorum = off and flaws = none
+    wait-ms: 1500
+    until: majority-leader != none and count(*.role = leader) = 1 and count(*.role = candidate) = 0 and (same(*.term) or count(*.role = down) > 0 or partition != none or cuts != none)
+    tone: recovery
+    say: "The old leader sees a higher term and steps down, so <majority-leader>'s log replaces any entries that conflict with it."
+    otherwise: The cluster has not yet settled on one leader that can reach a majority.
+    why: The new leader has every committed write, so only writes that no client saw confirmed can be replaced.
+  - after: network.healed
     wait-ms: 1500
     until: majority-leader != none and count(*.role = leader) = 1 and count(*.role = candidate) = 0 and (same(*.term) or count(*.role = down) > 0 or partition != none or cuts != none)
     tone: recovery

@@ -113,12 +113,11 @@ protected:
         }
         return texts;
     }
-    // Those whose items the same figure has without any edits.
+    // Those whose items the same figure has without the reworded labels.
     std::set<std::string> editsWithItems() {
         const Frame frame = editor->document().frames.back();
         Document plain = editor->document();
         plain.frames.back().labels.clear();
-        plain.frames.back().callouts.clear();
         const PlacedFrame placed =
             compose(plain, *drawn.find(plain.run->topic().info().id)).frames.back();
         std::set<std::string> texts;
@@ -169,7 +168,7 @@ TEST_F(LastingEdits, EveryStandardFigureKeepsRandomEditsThroughAnotherSeed) {
         open(entry.text);
         editor->edit([](Document& next) { next.isWorksheet = false; });
         editAtRandom(random);
-        const std::set<std::string> before = drawnEdits();
+        const auto before = editor->document().frames.back().labels;
         const Scenario original = editor->document().run->setup().scenario;
         Scenario changed = original;
         changed.seed += 1 + random.below(50);
@@ -180,9 +179,26 @@ TEST_F(LastingEdits, EveryStandardFigureKeepsRandomEditsThroughAnotherSeed) {
         // An edit whose item has gone is saved too, and returns with it.
         open(writeDocument(editor->document()));
         ASSERT_EQ(editor->restartWith(original), "");
-        EXPECT_THAT(drawnEdits(), ::testing::IsSupersetOf(before));
+        EXPECT_EQ(editor->document().frames.back().labels, before);
+        EXPECT_THAT(drawnEdits(), ::testing::IsSupersetOf(editsWithItems()));
     }
     EXPECT_GT(kept, 300U);
+}
+
+TEST_F(LastingEdits, LongerNamesRemoveNoPlainBallotNumber) {
+    const auto notes = [this](const std::string& names) {
+        const auto entry =
+            std::ranges::find(gallery(), "paxos/dueling-proposers", &GalleryEntry::id);
+        std::string text(entry->text);
+        open(text.insert(text.find("propose P1"), names));
+        return std::ranges::count_if(
+            editor->composition().figure.marks, [](const drawing::Mark& mark) {
+                return mark.id.key().ends_with("/reason") || mark.id.kind() == "summary";
+            });
+    };
+    const auto plain = notes("");
+    EXPECT_GT(plain, 10);
+    EXPECT_EQ(notes("label P1 \"Athens\"\nlabel P2 \"Sparta\"\n"), plain);
 }
 
 TEST_F(LastingEdits, AWorksheetAndAnotherSizeKeepMovedLabels) {

@@ -6,6 +6,7 @@
 #include "builder/document_file.h"
 #include "drawing/bounds.h"
 #include "drawing/legibility.h"
+#include "drawing/spoilers.h"
 #include "figures/kit/axis.h"
 #include "figures/kit/chart_panel.h"
 
@@ -33,6 +34,7 @@ std::map<std::string, Figure> panelsAfter(const std::string& script, bool isBlan
         const drawing::Size size = panel.placements.front().minimum;
         figure.size = {size.width + 12, size.height + 12};
         panel.draw(figure, {6, 6, size.width, size.height});
+        hideFacts(figure, {});  // as in any frame, this removes the placeholders
         for (drawing::Mark& mark : figure.marks)
             mark.description = mark.tip = {};
         for (const figures::LegendItem& item : panel.frame.legend)

@@ -25,6 +25,18 @@ TEST(CliExport, WritesEachFormat) {
     }
 }
 
+TEST(CliExport, OneSvgLoadsNoQt) {
+    const Folder folder;
+    folder.write("a.lockstep", shortElection);
+    const auto librariesFor = [&](const std::string& file) {
+        return shell("LD_DEBUG=files lockstep export a.lockstep -o " + file, folder.path(""))
+            .errors;
+    };
+    EXPECT_THAT(librariesFor("a.png"), HasSubstr("libQt6Gui"));
+    EXPECT_THAT(librariesFor("a.svg"), ::testing::Not(HasSubstr("libQt6")));
+    EXPECT_THAT(contentOf(folder.path("a.svg")), HasSubstr("@font-face"));
+}
+
 TEST(CliExport, NeverWritesOverItsScript) {
     const Folder folder;
     const std::string script = folder.write("a.txt", "topic observe\n");

@@ -148,7 +148,7 @@ TEST(PlantedFaults, AnAcceptorsRowIsLitByAStepThatIsNotTold) {
         for (drawing::Mark& mark : frame.figure.marks)
             if (mark.id.kind() == "registers") mark = *findMark(lit, mark.id.key());
     };
-    EXPECT_THAT(failuresWith(reportedRun("paxos-lost-accepts"), lightRow),
+    EXPECT_THAT(failuresWith(reportedRun("paxos-lost-accepts"), lightRow, {"cluster", "acceptors"}),
                 Contains(Check::subject));
 }
 

@@ -71,6 +71,8 @@ std::string lastScreenOf(const std::string& script, const std::vector<std::strin
     return words;
 }
 
+const std::vector<std::string> storedPaxosState{"cluster", "phases", "acceptors"};
+
 auto somewhere(const char* words) { return Contains(HasSubstr(words)); }
 auto nowhere(const char* words) { return Each(Not(HasSubstr(words))); }
 
@@ -204,6 +206,7 @@ TEST(ReportedWords, APhaseIsNotCalledSentBeforeItsMessagesLeave) {
     const auto run = lesson::playScript({"topic paxos\npropose P1 x", {}}, topics(), errors);
     std::string words;
     Viewer viewer(run, [&](const Frame& frame) { words = wordsOf(frame); });
+    viewer.setPanels(storedPaxosState);
     session::Cue decision = session::cueOfStep(*run, lesson::builtInSandbox("paxos"));
     decision.isBeforeSending = true;
     viewer.input([&] { viewer.simulation().playback.jumpTo(decision); });
@@ -225,7 +228,7 @@ TEST(ReportedWords, ADependencyThatAnswersNewCallsIsNotStalled) {
 }
 
 TEST(ReportedWords, AProposerDoesNotSayThatItHeardFewerRepliesThanArrived) {
-    EXPECT_THAT(lastScreenOf("topic paxos\npropose P1 x\nsettle"),
+    EXPECT_THAT(lastScreenOf("topic paxos\npropose P1 x\nsettle", storedPaxosState),
                 AllOf(HasSubstr("counted 2, needs 2"), Not(HasSubstr("heard 2"))));
 }
 
@@ -300,15 +303,16 @@ TEST(ReportedWords, APreVoteIsNeitherAVoteNorATimeout) {
 }
 
 TEST(ReportedWords, AProposerCountsRepliesRatherThanAcceptances) {
-    EXPECT_THAT(screensOf("topic paxos\nquorum1 3\nquorum2 1\npropose P1 x", 40),
+    EXPECT_THAT(screensOf("topic paxos\nquorum1 3\nquorum2 1\npropose P1 x", 40, storedPaxosState),
                 AllOf(somewhere("heard 0, needs 1"), nowhere("accepted 0"), nowhere("0 accepted"),
                       nowhere("proves nothing")));
 }
 
 TEST(ReportedWords, AnOutbidMultiPaxosLeaderIsStale) {
     const std::string script = "topic paxos\nmulti on\npropose P1 a\nrun 90 ms\n";
-    EXPECT_THAT(lastScreenOf(script), Not(HasSubstr("stale")));
-    EXPECT_THAT(lastScreenOf(script + "partition P1 | P2 A1 A2 A3 L1\npropose P2 b\nrun 90 ms"),
+    EXPECT_THAT(lastScreenOf(script, storedPaxosState), Not(HasSubstr("stale")));
+    EXPECT_THAT(lastScreenOf(script + "partition P1 | P2 A1 A2 A3 L1\npropose P2 b\nrun 90 ms",
+                             storedPaxosState),
                 HasSubstr("|stale leader|"));
 }
 

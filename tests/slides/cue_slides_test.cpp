@@ -143,6 +143,20 @@ TEST_F(CueSlides, ALongRunGivesTwelveSlidesThatIncludeWhatTheUserDid) {
     }
 }
 
+TEST_F(CueSlides, ADemoKeepsItsElectionAndGivesEachSlideItsOwnTitle) {
+    const auto run = play(
+        "topic raft\nseed 38\ntimeout S1\nsettle\nrequest S1 x=1\nrun 100 ms\n"
+        "partition S1 S2 | S3 S4 S5\nrun until count(S*.role = leader) = 2\nsettle\n"
+        "request S1 x=9\nrun 20 ms\nheal\nrun 300 ms\n");
+    std::vector<std::string> titles;
+    for (const Slide& slide : keySlides(run, {}, lesson::positionOf(*run)))
+        titles.push_back(titleOf(*slide.cue, *slide.run));
+    EXPECT_THAT(titles,
+                ::testing::IsSupersetOf({"The write x=1 is committed", "No majority", "Two leaders",
+                                         "The old leader sees a higher term and steps down"}));
+    EXPECT_THAT(titles, ::testing::Not(::testing::Contains("Raft")));
+}
+
 TEST_F(CueSlides, AStillHasACalloutUnlessOnlyTheDiagramIsWanted) {
     const Slide slide = slideOf(play("topic raft\ncrash S1\n"));
     for (const bool hasText : {true, false}) {

@@ -85,21 +85,17 @@ Panel fingersPanel(const RingPanel& ring, const dht::World& world, ServerId id,
     return panel;
 }
 
-// Live, a longer name would widen the table and move the ring.
-std::string rowName(const dht::World& world, ServerId id, const ViewState& view) {
-    return nodeLabel(world, id) + (view.needs.still && !world.cluster.up(id) ? " (down)" : "");
-}
-
 Panel allFingersPanel(const dht::World& world, const ViewState& view) {
     Table table{"FINGERS (STALE ONES MARKED)"};
     table.minCellWidth = 36;
+    table.hasBadges = true;
     for (std::uint32_t i = 0; i < world.idBits(); ++i)
         table.columns.push_back({'+' + idText(1U << i)});
     std::map<dht::Id, ServerId> clockwise;
     for (const ServerId id : world.cluster.servers())
         clockwise[world.at(id).id] = id;
     for (const auto& [position, id] : clockwise) {
-        Table::Row row{{"all-fingers", world.setup->name(id)}, rowName(world, id, view)};
+        Table::Row row{{"all-fingers", world.setup->name(id)}, nodeLabel(world, id)};
         row.isDown = !world.cluster.up(id);
         for (std::uint32_t i = 0; i < world.idBits(); ++i) {
             row.cells.emplace_back(
@@ -119,12 +115,13 @@ std::vector<Panel> withTables(const RingPanel& ring, const dht::World& world, Se
     std::vector panels{ring.panel, fingersPanel(ring, world, focus, view)};
     Table all{"POINTERS", {{"Predecessor"}, {"Successor"}, {"Keys"}}};
     all.minWidth = all.minCellWidth = 40;
+    all.hasBadges = true;
     for (const ServerId id : world.cluster.servers()) {
         const dht::Node& node = world.at(id);
         const std::string keys = node.keys.size() > 4 ? text::count(node.keys.size(), "key")
                                                       : listOf(node.keys, ", ", idText);
         all.rows.push_back({{"pointers", world.setup->name(id)},
-                            rowName(world, id, view),
+                            nodeLabel(world, id),
                             {StateValue{nodeLabel(world, node.predecessor), predecessorFact},
                              StateValue{nodeLabel(world, node.fingers[0]), successorFact},
                              StateValue{keys.empty() ? "none" : keys, keysFact}}});

@@ -73,14 +73,14 @@ Diagram eventualDiagram(const Moment& moment, const ViewState& view) {
         return diagram;
     }
     diagram.heading = fmt::format("{} of {}", world.reached, world.cluster.size());
-    ViewState live;
-    live.needs.spareRoom = view.needs.spareRoom;
-    diagram.panels.insert(diagram.panels.begin() + 1, {fieldPanel(moment, live),
+    diagram.panels.insert(diagram.panels.begin() + 1, {fieldPanel(moment, view),
                                                        {"waves",
                                                         {{Dock::bottom, {300, 84}, {300, 118}}},
                                                         drawWith(addWaves, std::cref(world)),
                                                         PanelKind::optional}});
-    if (view.needs.still) replaceCluster(diagram, fieldPanel(moment, view));
+    // A frame offers the live rendering as its details.
+    if (view.needs.still)
+        replaceCluster(diagram, std::exchange(diagram.panels[1], fieldPanel(moment, {})));
     return diagram;
 }
 

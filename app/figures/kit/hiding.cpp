@@ -212,6 +212,19 @@ void hideInSequence(Sequence& sequence, const Edits& edits) {
 void editSequence(Sequence& sequence, const Edits* edits) {
     if (!edits) return;
     hideInSequence(sequence, *edits);
+    // Before the layout, which would otherwise keep space for the longer notation.
+    std::vector<Spoiler> none;
+    const auto renumber = [&](Phrase& text) { renumberBallots(text.text, text.spoilers, *edits); };
+    for (SequenceEvent& event : sequence.events) {
+        for (SequenceLines* lines : {&event.state, &event.labels, &event.caption})
+            for (SequenceText& line : *lines)
+                renumber(line.text);
+        renumber(event.reason);
+        for (SequencePhase* phase : {&event.opens, &event.decides}) {
+            renumberBallots(phase->title, none, *edits);
+            renumber(phase->text);
+        }
+    }
     for (SequenceLane& lane : sequence.lanes) {
         if (!editedLabel(*edits, lane.id)) continue;
         lane.notes.insert(lane.notes.begin(), SequenceText{lane.label});
@@ -228,7 +241,7 @@ void editSequence(Sequence& sequence, const Edits* edits) {
             rewordLines(event.labels, {"labels", event.id.shortKey()}, *edits);
     }
     for (SequenceMessage& message : sequence.messages) {
-        renumberBallots(message.contents.text, message.contents.spoilers, *edits);
+        renumber(message.contents);
         const ItemId item = labelItemOf(message, sequence);
         if (const std::string* label = editedLabel(*edits, item))
             message.customLabel = authorLines(*label);

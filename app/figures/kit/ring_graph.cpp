@@ -12,6 +12,7 @@
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/message_spacing.h"
 #include "figures/kit/partition_line.h"
+#include "figures/kit/ring_arrows.h"
 #include "figures/kit/ring_face.h"
 #include "figures/kit/ring_scale.h"
 
@@ -19,26 +20,6 @@ namespace lockstep::figures {
 namespace {
 
 using ArrowKind = RingArrow::Kind;
-constexpr Ink shortcutInk = Ink::series(2);
-
-Style ringArrowStyle(ArrowKind kind) {
-    switch (kind) {
-        case ArrowKind::next: return stroked(Ink::follower, 1.6);
-        case ArrowKind::wrongNext: return stroked(Ink::no, 2.2, Dash::dashed);
-        case ArrowKind::previous: return stroked(Ink::candidate, 1.8, Dash::dotted);
-        case ArrowKind::shortcut: return stroked(shortcutInk, 1);
-        case ArrowKind::hop: break;
-    }
-    return stroked(Ink::request, 2.6);
-}
-
-double headLength(const Style& style) { return 5 + 1.7 * style.width; }
-
-void addRingArrowHead(Mark& mark, Point tip, Point along, const Style& style) {
-    const double head = headLength(style);
-    mark.add("head", arrowHead(tip - along * (head / 2), along, head, 0.9 * head),
-             filled(style.stroke));
-}
 
 class RingPainter : RingFace {
 public:
@@ -267,7 +248,7 @@ private:
         }
         const double rim = degreesFor(nodeRadius_ + 1);
         addArrow(mark, start + rim, std::max(0.01, sweep - 2 * rim), 0, style,
-                 std::min(headLength(style), 1.2 * nodeRadius_));
+                 std::min(ringHeadLength(style), 1.2 * nodeRadius_));
     }
 
     // A shortcut that repeats an arrow along the circle needs only its label, on the outside.
@@ -458,24 +439,6 @@ RingPanel ringGraphPanel(RingGraph ring, const Moment& moment, const ViewState& 
             [painter](Figure& figure, std::size_t node, const std::vector<RingArrow>& arrows) {
                 painter->annotate(figure, node, arrows);
             }};
-}
-
-Icon ringArrowIcon(RingArrow::Kind kind, double length) {
-    return [=](Mark& mark) {
-        mark.add("line", segment({-length / 2, 0}, {length / 2 - 5, 0}), ringArrowStyle(kind));
-        addRingArrowHead(mark, {length / 2, 0}, {1, 0}, ringArrowStyle(kind));
-    };
-}
-
-void addRingEmblem(Mark& mark) {
-    mark.add("circle", Circle{{}, 31}, stroked(Ink::follower, 2));
-    for (const int degrees : {0, 50, 130, 210, 310}) {
-        const std::string key = std::to_string(degrees);
-        const Point at = onCircle({}, 31, degrees);
-        if (degrees < 180)
-            mark.add("chord" + key, segment(onCircle({}, 31, 310), at), stroked(Ink::request, 2.4));
-        mark.add("node" + key, Circle{at, 6}, outlined(Ink::follower.soft(), Ink::follower, 2));
-    }
 }
 
 }  // namespace lockstep::figures

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "drawing/bounds.h"
 #include "drawing/motion.h"
 #include "figures/kit/graph_traffic.h"
 #include "figures/kit/obstacles.h"
@@ -167,6 +168,26 @@ bool followMessage(Mark& label, const Flight& message) {
     return true;
 }
 
+// Labels are placed as if messages flew straight, but the lanes have corners.
+bool meetsOtherMessage(const Mark& label, const Figure& figure) {
+    constexpr int samples = 32;
+    if (!label.flight) return false;
+    const auto boundsAt = [](const Mark& mark, const Rect& bounds, drawing::Time time) {
+        return moved(bounds, placeAt(mark, time) - mark.place);
+    };
+    const Rect own = grown(boundsOf(label), -2);
+    return std::ranges::any_of(figure.marks, [&](const Mark& other) {
+        if (other.role != Role::packet || other.id == label.of || !other.flight) return false;
+        const Rect body = boundsOf(other);
+        const drawing::Time until = std::min(label.flight->due, other.flight->due);
+        for (int i = 0; i < samples; ++i) {
+            const drawing::Time time = figure.time + (until - figure.time) * i / samples;
+            if (overlap(boundsAt(label, own, time), boundsAt(other, body, time))) return true;
+        }
+        return false;
+    });
+}
+
 }  // namespace
 
 Size Trip::size() const {
@@ -236,7 +257,8 @@ void followTrips(Figure& figure, const std::vector<Trip>& trips, bool isAtRest) 
             own->flight = flightThrough(jump);
         } else if (const auto label = std::ranges::find(figure.marks, own->id, &Mark::of);
                    label != figure.marks.end()) {
-            if (own->flight && !followMessage(*label, *own->flight) && !isAtRest)
+            const bool follows = !own->flight || followMessage(*label, *own->flight);
+            if (!isAtRest && (!follows || meetsOtherMessage(*label, figure)))
                 figure.marks.erase(label);
         }
     }

@@ -25,7 +25,8 @@ struct Trip {
 // `traffic`, which also counts those that find no room, and their chips into `clear`.
 void addTrips(Figure& figure, std::vector<Trip> trips, GraphTraffic& traffic, KeepClear& clear);
 // Once addGraphTraffic() has added its marks, sends the labels and the messages that were delivered
-// early along the paths. A label that cannot follow is kept only if the picture rests on its step.
+// early along the paths. A label that cannot follow, or would cover another message, is kept only
+// if the picture rests on its step.
 void followTrips(Figure& figure, const std::vector<Trip>& trips, bool isAtRest);
 
 }  // namespace lockstep::figures::paxos

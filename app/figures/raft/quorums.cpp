@@ -150,8 +150,8 @@ private:
     }
 
     std::optional<Quorum> decided(const protocol::Server& server, const Decision& decision) const {
-        const char* verdict = decision.counted == Counted::copies  ? ": committed"
-                              : decision.counted == Counted::votes ? ": elected"
+        const char* verdict = decision.counted == Counted::copies  ? "committed"
+                              : decision.counted == Counted::votes ? "elected"
                                                                    : "";
         Quorum quorum = tally(server, decision, verdict);
         quorum.state = decision.step == moment_.step ? State::decisive : State::settled;
@@ -204,16 +204,18 @@ private:
             if (voters.empty()) return;
             const int count = (decision.members & voters).size();
             const int needed = world_.quorum(voters);
+            const bool hasVerdict = *verdict != '\0' && which.empty();
             const auto wording = [&](const std::string& counted) {
-                const bool hasVerdict = *verdict != '\0' && which.empty();
-                const std::string text =
-                    hasVerdict ? counted + verdict : towardGoal(counted, needed).text;
+                const std::string text = hasVerdict
+                                             ? counted + (counted.empty() ? "" : ": ") + verdict
+                                             : towardGoal(counted, needed).text;
                 return which + revealing(votesFact, text, many);
             };
             const Phrase text = entry + wording(text::count(count, one, many));
             quorum.description += (quorum.counts.empty() ? ": " : "; ") + text;
+            // "3: committed" would seem to be about entry 3.
             quorum.counts.push_back(
-                {nodesOf(voters), needed, text, wording(std::to_string(count))});
+                {nodesOf(voters), needed, text, wording(hasVerdict ? "" : std::to_string(count))});
         };
         if (configuration.joint()) addCount(configuration.old(), "old: ");
         addCount(configuration.members(), configuration.joint() ? "new: " : "");

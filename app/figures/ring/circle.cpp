@@ -468,7 +468,8 @@ Panel circlePanel(const Scene& scene) {
     Placement placement{
         Dock::center, sizeFor(scene.view.needs.miniature ? 72 : 80, false), {410, 400}};
     if (scene.view.needs.still)
-        placement = {Dock::center, sizeFor(minRadius, false), sizeFor(80, true)};
+        placement = {Dock::center, sizeFor(scene.view.needs.abbreviations ? minRadius : 50, false),
+                     sizeFor(80, true)};
     Panel panel{"ring", {placement}, [scene](Figure& figure, const Rect& area) {
                     CirclePainter(figure, scene, area).draw();
                 }};

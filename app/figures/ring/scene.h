@@ -176,6 +176,10 @@ struct Scene {
     bool hidesOwners() const { return !placement().ring.empty() && placement().ring.size() <= 12; }
 };
 Scene sceneOf(const Moment& moment, const ViewState& view, bool isSetUp = false);
+// Compares the scene's world with an earlier one.
+std::shared_ptr<const Summary> summaryOf(const protocol::World& before, const Scene& scene);
+// Whether a lookup stops there at the key's owner or one of its replicas.
+bool isHolder(const protocol::Stop& stop);
 // The same step for the panel `cluster`.
 Scene plainScene(Scene scene);
 // A ring inside another topic, at rest. It shows the lookup of `world`, if there is one.

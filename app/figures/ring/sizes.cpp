@@ -11,7 +11,7 @@ Sizes sizesOf(const protocol::World& world) {
     constexpr double maxWidth = 130;
     Scene scene{world, {}};
     double server = 0;
-    for (ServerIndex i = 0; i < std::min(scene.size(), maxHandles); ++i)
+    for (protocol::ServerIndex i = 0; i < std::min(scene.size(), maxHandles); ++i)
         server = std::max(server, textWidth(scene.label(i), size::small, Weight::bold));
     double key = textWidth(scene.label(scene.world.lookedUp), size::small, Weight::bold);
     const std::size_t keys = scene.keys().size();

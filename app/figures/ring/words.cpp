@@ -289,10 +289,15 @@ Panel detailsPanel(const Scene& scene, Dock dock) {
         for (std::size_t i = 0; i < table.rows.size(); ++i)
             figure.marks[first + i].reveals = table.rows[i].value.spoilers[0].fact;
     };
+    if (scene.view.needs.still) {
+        ValueTable table = lastChangeTable(scene);
+        table.rows.resize(2);  // without the comparison with mod N
+        if (!scene.isLookup) return valuesPanel("details", "Last change", std::move(table));
+        return emptyOnWorksheet(
+            {"details", {{dock, {150, 96}, {240, 104}}}, draw, PanelKind::optional});
+    }
     const Size least{172, scene.world.dials.replicas > 1 ? 96.0 : 64.0};
-    const Panel panel{
-        "details", {{dock, least, {240, least.height + 8}}}, draw, PanelKind::optional};
-    return hasTable ? panel : emptyOnWorksheet(panel);
+    return {"details", {{dock, least, {240, least.height + 8}}}, draw, PanelKind::optional};
 }
 
 std::string counted(std::uint64_t count, const char* noun, const char* plural) {

@@ -43,11 +43,14 @@ ExportDialog::ExportDialog(const Look& look, std::unique_ptr<ExportSubject> subj
       save_(new QPushButton(tr("Save"), this)) {
     setWindowTitle(tr("Export"));
     setAttribute(Qt::WA_DeleteOnClose);
+    setStyleSheet(look.styleSheet());  // not the larger text of a presentation that it opens over
     connect(this, &QDialog::finished, this, [this] { inputs_.clear(); });
     fields_->setMinimumWidth(look.pixels(420));
     preview_->setFixedSize(look.pixels(400), look.pixels(260));
     slides_->setAccessibleName(tr("Slides to export"));
     slides_->setWordWrap(true);
+    slides_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    slides_->setMinimumHeight(look.pixels(190));
     slides_->setFixedWidth(preview_->width());
     chosen_ = subject_->initialChoices(earlierChoices_);
     setUpDelay(previewTimer_, 0, this, &ExportDialog::showPreview);

@@ -13,8 +13,9 @@ using exporting::Format;
 
 class SlidesSubject final : public ExportSubject {
 public:
-    SlidesSubject(publish::ExportSource source, const figures::FigureCatalog& figures)
-        : source_(std::move(source)), figures_(figures) {}
+    SlidesSubject(publish::ExportSource source, const figures::FigureCatalog& figures,
+                  bool isPresented)
+        : source_(std::move(source)), figures_(figures), isPresented_(isPresented) {}
 
     QString fileName() const override { return QString::fromStdString(source_.fileName()); }
 
@@ -24,6 +25,10 @@ public:
         if (!source_.hasRun()) return choices;
         choices.format = Format::svg;
         restoreChoices(form(choices), choices, stored);
+        if (isPresented_ && !choices.isDeck()) {
+            choices.extent = publish::Extent::stops;
+            choices.format = Format::pptx;
+        }
         return choices;
     }
 
@@ -79,6 +84,7 @@ private:
 
     publish::ExportSource source_;
     const figures::FigureCatalog& figures_;
+    bool isPresented_;
 };
 
 class PictureSubject final : public ExportSubject {
@@ -122,8 +128,9 @@ private:
 }  // namespace
 
 std::unique_ptr<ExportSubject> slidesSubject(publish::ExportSource source,
-                                             const figures::FigureCatalog& figures) {
-    return std::make_unique<SlidesSubject>(std::move(source), figures);
+                                             const figures::FigureCatalog& figures,
+                                             bool isPresented) {
+    return std::make_unique<SlidesSubject>(std::move(source), figures, isPresented);
 }
 
 std::unique_ptr<ExportSubject> pictureSubject(Picture picture) {

@@ -45,9 +45,10 @@ public:
                                     const publish::Progress& progress) = 0;
 };
 
-// `figures` must outlive the result.
+// `figures` must outlive the result. A run that is being presented starts as slides.
 std::unique_ptr<ExportSubject> slidesSubject(publish::ExportSource source,
-                                             const figures::FigureCatalog& figures);
+                                             const figures::FigureCatalog& figures,
+                                             bool isPresented = false);
 std::unique_ptr<ExportSubject> pictureSubject(Picture picture);
 
 }  // namespace lockstep::window

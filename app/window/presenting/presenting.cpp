@@ -75,8 +75,8 @@ void Presenting::openExport(ExportSource source, const ShelfLesson* shown, bool 
     // During a presentation, the audience should not have to watch.
     QWidget* parent = audience_ ? audience_.data() : &parts_.window;
     if (presenter_ && presenter_->isVisible()) parent = presenter_.get();
-    ExportDialog* dialog =
-        openExportDialog(slidesSubject(std::move(source), parts_.figures), parts_.look, parent);
+    ExportDialog* dialog = openExportDialog(
+        slidesSubject(std::move(source), parts_.figures, !audience_.isNull()), parts_.look, parent);
     connect(dialog, &ExportDialog::saved, this,
             [this](const QString& path, const QString& warning) {
                 Banner& banner = audience_ ? audience_->banner() : parts_.banner;
