@@ -4,12 +4,13 @@
 
 #include "builder/compose.h"
 #include "session/run/notifier.h"
+#include "session/run/prose_names.h"
 
 namespace lockstep::builder {
 
 struct ReplayedRun;
 
-using Labels = decltype(Scenario::labels);
+using session::Labels;
 
 // A command that is not possible changes nothing, and `message` says why.
 class BuilderController {

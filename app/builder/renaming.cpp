@@ -9,47 +9,12 @@
 #include "builder/stock_text.h"
 #include "figures/frame_traits.h"
 #include "figures/header_edits.h"
-#include "kernel/characters.h"
 #include "kernel/glob.h"
 #include "kernel/step_words.h"
-#include "kernel/unicode.h"
+#include "session/run/prose_names.h"
 
 namespace lockstep::builder {
 namespace {
-
-bool startsWithLetter(std::string_view prose) {
-    return !prose.empty() && unicode::isWordCharacter(firstCharacter(prose).code);
-}
-
-// Replaces whole words in one pass, so that two names can be swapped. Returns false if it skipped
-// one that could be an article or a number instead.
-bool replaceNames(std::string& prose, const Labels& replacements) {
-    std::string result;
-    bool isComplete = true;
-    bool isInWord = false;
-    for (std::string_view rest = prose; !rest.empty();) {
-        std::size_t length = std::max<std::size_t>(1, firstCharacter(rest).length);
-        std::string_view piece = rest.substr(0, length);
-        // The map is sorted, so the longest match comes last.
-        for (const auto& [old, label] : replacements) {
-            if (isInWord || !rest.starts_with(old) || startsWithLetter(rest.substr(old.size())))
-                continue;
-            const bool startsSentence = result.empty() || result.ends_with(". ");
-            if (rest.starts_with(startsSentence ? "A " : "a ") ||
-                old.find_first_not_of("0123456789") == std::string::npos) {
-                isComplete = false;
-            } else {
-                length = old.size();
-                piece = label;
-            }
-        }
-        result += piece;
-        isInWord = startsWithLetter(rest);
-        rest.remove_prefix(length);
-    }
-    prose = result;
-    return isComplete;
-}
 
 bool replaceNames(Document& document, const Labels& replacements) {
     std::vector<std::string*> texts{&document.altText};
@@ -67,14 +32,14 @@ bool replaceNames(Document& document, const Labels& replacements) {
     for (Wording* wording : {&document.wording, &document.worksheetWording}) {
         for (const auto& [generated, own] : std::exchange(*wording, {})) {
             std::string key = generated;
-            if (!isNoteKey(key)) replaceNames(key, replacements);
+            if (!isNoteKey(key)) session::replaceNamesIn(key, replacements);
             texts.push_back(&wording->emplace(key, own).first->second);
         }
     }
     bool isComplete = true;
     for (std::string* prose : texts) {
         const bool wasStock = isStock(document, *prose);
-        isComplete = replaceNames(*prose, replacements) && isComplete;
+        isComplete = session::replaceNamesIn(*prose, replacements) && isComplete;
         if (wasStock && !isStock(document, *prose)) document.stockText.push_back(*prose);
     }
     return isComplete;

@@ -77,7 +77,7 @@ std::vector<slides::Slide> ExportSource::findSlides(Extent extent) {
         if (extent == Extent::strip)
             return slides::keySlides(copy_, {end.branch, 0, Time{}}, end, view);
         slides::OfferedSlides offered =
-            slides::offeredSlides(copy_, {end.branch, 0, Time{}}, end, view);
+            slides::offeredSlides(copy_, {end.branch, 0, Time{}}, end, view, shown.earlierNotes);
         keyStops_ = std::move(offered.chosen);
         return std::move(offered.slides);
     }

@@ -43,6 +43,7 @@ add_library(lockstep_session STATIC
     run/autosave.cpp
     run/fact_table.cpp
     run/mend.cpp
+    run/prose_names.cpp
     run/run.cpp
     run/run_editor.cpp
     run/run_queries.cpp

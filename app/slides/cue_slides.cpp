@@ -14,7 +14,16 @@ namespace {
 using session::Cue;
 
 // From the most important to the least.
-enum class Importance : std::uint8_t { outcome, action, answer, firstMilestone, first, repeated };
+enum class Importance : std::uint8_t {
+    note,
+    outcome,
+    action,
+    answer,
+    firstMilestone,
+    repeatedMilestone,
+    first,
+    repeated
+};
 
 // The indexes of the cues by importance. The first cue of a kind says more than its repetitions.
 std::map<Importance, std::vector<std::size_t>> rankCues(const std::vector<Cue>& cues) {
@@ -22,6 +31,7 @@ std::map<Importance, std::vector<std::size_t>> rankCues(const std::vector<Cue>& 
     std::set<const void*> toldKinds;
     std::set<std::string> toldViolations;
     const auto importanceOf = [&](const Cue& cue) {
+        if (cue.source == Cue::Source::note) return Importance::note;
         if (&cue == &cues.back()) return Importance::outcome;
         if (cue.source == Cue::Source::violation)
             return toldViolations.insert(cue.sentence).second ? Importance::outcome
@@ -37,7 +47,7 @@ std::map<Importance, std::vector<std::size_t>> rankCues(const std::vector<Cue>& 
         const bool isMilestone =
             !cue.label.empty() && (!cue.situation || cue.ink != drawing::Ink::text);
         if (!toldKinds.insert(kind).second)
-            return isMilestone ? Importance::first : Importance::repeated;
+            return isMilestone ? Importance::repeatedMilestone : Importance::repeated;
         return isMilestone ? Importance::firstMilestone : Importance::first;
     };
     for (std::size_t i = 0; i < cues.size(); ++i)
@@ -99,10 +109,12 @@ std::vector<Slide> slidesOfNotes(const std::shared_ptr<Timeline>& run,
 }
 
 OfferedSlides offeredSlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
-                            const lesson::RunPosition& to, const lesson::View& view) {
+                            const lesson::RunPosition& to, const lesson::View& view,
+                            const session::PlacedNotes& notes) {
     constexpr std::size_t maxOffered = 100;
     lesson::moveTo(*run, to);
-    const auto table = std::make_shared<session::CueTable>(*run);
+    const auto table = std::make_shared<session::CueTable>(
+        *run, lesson::builtInSandbox(run->topic().info().id), notes);
     std::vector<Cue> cues;
     for (const Cue& cue : table->between(from.step, to.step)) {
         if (cue.sentence.empty() || !lesson::fitsCallout(cue.sentence)) continue;
@@ -110,7 +122,9 @@ OfferedSlides offeredSlides(const std::shared_ptr<Timeline>& run, const lesson::
         cues.emplace_back(cue).time = std::min(cue.time, to.time);
     }
     if (cues.empty()) return {{slideOf(run, view)}, {0}};
-    const std::set<std::size_t> key = mostImportant(cues, maxKeySlides);
+    const auto noted =
+        static_cast<std::size_t>(std::ranges::count(cues, Cue::Source::note, &Cue::source));
+    const std::set<std::size_t> key = mostImportant(cues, noted + maxKeySlides);
     std::set<std::size_t> indexes = mostImportant(cues, maxOffered);
     indexes.insert(key.begin(), key.end());
     OfferedSlides offered;
@@ -125,7 +139,7 @@ OfferedSlides offeredSlides(const std::shared_ptr<Timeline>& run, const lesson::
 
 std::vector<Slide> keySlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
                              const lesson::RunPosition& to, const lesson::View& view) {
-    OfferedSlides offered = offeredSlides(run, from, to, view);
+    OfferedSlides offered = offeredSlides(run, from, to, view, session::notesOf(*run));
     std::vector<Slide> slides;
     slides.reserve(offered.chosen.size());
     for (const std::size_t index : offered.chosen)

@@ -23,12 +23,14 @@ std::vector<Slide> slidesOfNotes(const std::shared_ptr<Timeline>& run,
 std::vector<Slide> keySlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
                              const lesson::RunPosition& to, const lesson::View& view = {});
 
-// The same slides, among up to a hundred others that a user can choose from.
+// The same slides, among up to a hundred others that a user can choose from. Those of `notes` that
+// the branch passes are chosen too, and replace the cues up to the last of them.
 struct OfferedSlides {
     std::vector<Slide> slides;
     std::set<std::size_t> chosen;
 };
 OfferedSlides offeredSlides(const std::shared_ptr<Timeline>& run, const lesson::RunPosition& from,
-                            const lesson::RunPosition& to, const lesson::View& view);
+                            const lesson::RunPosition& to, const lesson::View& view,
+                            const session::PlacedNotes& notes);
 
 }  // namespace lockstep::slides

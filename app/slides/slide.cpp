@@ -161,8 +161,13 @@ Slide slideOnScreen(const session::Simulation& simulation) {
             slide.view.panels.push_back({name, {}});
     }
     const session::CueTable& cues = simulation.run.cues();
-    if (simulation.sandbox.followsScenario())
+    if (simulation.sandbox.followsScenario()) {
         slide.cues = std::make_shared<session::CueTable>(*run, cues.content(), cues.notes());
+        return slide;
+    }
+    // They count as the branch's own, because a copy of the run may fork earlier within a step.
+    for (const std::size_t index : session::notesOnPath(*run, cues.notes()))
+        slide.earlierNotes.emplace_back(cues.notes()[index]).branch = run->branch();
     return slide;
 }
 

@@ -50,6 +50,7 @@ struct Slide {
     // Without a lesson's text, the slide is the stage's picture, and this is its callout.
     std::optional<session::Cue> cue = {};
     std::shared_ptr<session::CueTable> cues = {};  // of its run, if slides share them
+    session::PlacedNotes earlierNotes = {};        // passed before the user left a scenario
     // Renderer::arrange() sets these.
     std::optional<Placement> placement = {};
     std::string footer = {};

@@ -201,6 +201,25 @@ TEST_F(LastingEdits, LongerNamesRemoveNoPlainBallotNumber) {
     EXPECT_EQ(notes("label P1 \"Athens\"\nlabel P2 \"Sparta\"\n"), plain);
 }
 
+TEST_F(LastingEdits, LongNamesOnARingRemoveNoKey) {
+    const auto isIt = [](const GalleryEntry& entry) {
+        return entry.text.contains("title: A hash ring before and after");
+    };
+    std::string text(std::ranges::find_if(gallery(), isIt)->text);
+    std::string names;
+    for (const char* server : {"A", "B", "C", "D"})
+        names += std::string("label ") + server + " \"cache-" + server + "\"\n";
+    const std::vector<std::string> keys{"alice", "bob", "carol", "dave", "erin", "frank"};
+    for (const std::string& key : keys)
+        names += "label " + key + " \"" + key + ".html\"\n";
+    open(text.insert(text.find("expect keys.B"), names));
+    for (const PlacedFrame& frame : editor->composition().frames) {
+        for (const std::string& key : keys)
+            EXPECT_TRUE(std::ranges::contains(frame.labels, "key/" + key, &PlacedLabel::key))
+                << key;
+    }
+}
+
 TEST_F(LastingEdits, AWorksheetAndAnotherSizeKeepMovedLabels) {
     Drawing drawing;
     drawing.addEvent(0, 0, "send:msg1");

@@ -3,6 +3,7 @@
 #include "publish/export_choices.h"
 #include "session/every_scenario.h"
 #include "session/playback/cue_table.h"
+#include "session/run/run_editor.h"
 #include "slides/cue_slides.h"
 
 namespace lockstep::testing {
@@ -42,6 +43,36 @@ TEST_F(ScenarioExport, GivesTheUsersOwnRunOnceTheyLeaveIt) {
     ASSERT_FALSE(slides.empty());
     EXPECT_LE(slides.size(), slides::maxKeySlides);
     EXPECT_NE(slides.back().title.find("S5"), std::string::npos) << slides.back().title;
+}
+
+TEST_F(ScenarioExport, KeepsTheNotesThatWereShownBeforeTheUserLeft) {
+    open("raft");
+    const session::PlacedNotes notes = run.cues().notes();
+    simulation.playback.jumpTo(session::cueOfNote(notes, 1));
+    ASSERT_EQ(simulation.sandbox.act("partition S1 S2 | S3 S4 S5"), "");
+    for (int step = 0; step < 120; ++step)
+        run.step();
+    std::vector<std::string> titles;
+    for (const slides::Slide& slide : allSlides())
+        titles.push_back(slides::titleOf(*slide.cue, *slide.run));
+    ASSERT_GT(titles.size(), 4U);
+    EXPECT_EQ(titles[0], notes[0].note.options.title);
+    EXPECT_EQ(titles[1], notes[1].note.options.title);
+    EXPECT_FALSE(std::ranges::contains(titles, notes[2].note.options.title));
+    EXPECT_FALSE(std::ranges::contains(titles, "S1 is a candidate"));
+    EXPECT_TRUE(std::ranges::contains(titles, "Two leaders"));
+}
+
+TEST_F(ScenarioExport, CallsARenamedServerByItsNewName) {
+    open("raft");
+    simulation.playback.jumpTo(session::cueOfNote(run.cues().notes(), 1));
+    figures::Edit edit;
+    edit.change = [](Scenario& header) { header.labels["S1"] = "Boston"; };
+    ASSERT_EQ(session::applyEdit(simulation, edit), "");
+    EXPECT_TRUE(simulation.playback.cue()->sentence.ends_with("Now click Boston to crash it."));
+    const std::vector<slides::Slide> slides = allSlides();
+    ASSERT_EQ(slides.size(), run.cues().notes().size());
+    EXPECT_TRUE(slides[1].title.ends_with("Now click Boston to crash it."));
 }
 
 }  // namespace

@@ -18,8 +18,6 @@ constexpr double plainBandHalf = 6;
 constexpr double lineHeight = 14;
 constexpr std::size_t maxKeysOnBand = 24;
 
-constexpr double minRadius = 40;
-
 Paint tint(Ink ink, double share) { return {Ink::ground, ink, share}; }
 
 class CirclePainter : RingFace {
@@ -32,11 +30,14 @@ public:
           isFrame_(scene.view.needs.still),
           hasTicks_(hasVirtualNodes(scene)),
           hasOwners_(area.width / 2 - sideWidth(scene, true) >= 48),
+          isStacked_(!hasOwners_ && stackedOwnersHeight(scene) <= area.height),
           ownerFact_(scene.hidesOwners() ? ownerFact : "") {
-        const double above =
-            isFrame_ ? frameMargin(scene) : std::clamp(area.height / 8, 28.0, 40.0);
-        radius = std::max(minRadius, std::min(area.width / 2 - sideWidth(scene, hasOwners_),
-                                              area.height / 2 - above - (scene.isSetUp ? 8 : 0)));
+        constexpr double secondLine = 14;
+        const double above = isFrame_ ? frameMargin(scene) + (isStacked_ ? secondLine : 0)
+                                      : std::clamp(area.height / 8, 28.0, 40.0);
+        radius =
+            std::max(minRingRadius, std::min(area.width / 2 - sideWidth(scene, hasOwners_),
+                                             area.height / 2 - above - (scene.isSetUp ? 8 : 0)));
         const auto points = static_cast<double>(summary_.points.size());
         const double name = scene.sizes.serverName;
         disc_ = std::clamp(radius / 11, 10.0,
@@ -398,10 +399,9 @@ private:
                    bool hasMoved) {
         const std::string name = elided(scene_.label(key), 131, size::small);
         const double nameEnd = textWidth(name, size::small) + ownerArrow;
-        const bool isStacked = !hasOwners_ && stackedOwnersHeight(scene_) <= clear.bounds.height;
-        const bool hasAnswer = hasOwners_ || isStacked;
+        const bool hasAnswer = hasOwners_ || isStacked_;
         const double blank = ownerWidth(scene_.sizes);
-        const Point answer = isStacked ? Point{0, 7} : Point{nameEnd, 0};
+        const Point answer = isStacked_ ? Point{0, 7} : Point{nameEnd, 0};
         const Size box{hasAnswer ? std::max(nameEnd, answer.x + blank) : nameEnd - ownerArrow + 2,
                        15 + 2 * answer.y};
         const Point left{-box.width / 2, 0};
@@ -449,6 +449,7 @@ private:
     bool isFrame_;
     bool hasTicks_;   // for its points, instead of discs
     bool hasOwners_;  // on the same line as the names of the keys
+    bool isStacked_;  // in a frame, each owner is on a line below its key
     std::string_view ownerFact_;
     double bandHalf_ = plainBandHalf;
     double disc_ = 0;        // the radius of a point
@@ -462,15 +463,7 @@ private:
 }  // namespace
 
 Panel circlePanel(const Scene& scene) {
-    const auto sizeFor = [&](double radius, bool hasOwners) {
-        return Size{2 * (radius + sideWidth(scene, hasOwners)), circleHeight(scene, radius)};
-    };
-    Placement placement{
-        Dock::center, sizeFor(scene.view.needs.miniature ? 72 : 80, false), {410, 400}};
-    if (scene.view.needs.still)
-        placement = {Dock::center, sizeFor(scene.view.needs.abbreviations ? minRadius : 50, false),
-                     sizeFor(80, true)};
-    Panel panel{"ring", {placement}, [scene](Figure& figure, const Rect& area) {
+    Panel panel{"ring", {circlePlacement(scene)}, [scene](Figure& figure, const Rect& area) {
                     CirclePainter(figure, scene, area).draw();
                 }};
     panel.frame.legend = panel.frame.worksheetLegend = circleLegend(scene);

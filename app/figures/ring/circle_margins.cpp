@@ -48,4 +48,17 @@ double sideWidth(const Scene& scene, bool hasOwners) {
     return frameMargin(scene) - 11 + width;
 }
 
+Placement circlePlacement(const Scene& scene) {
+    const auto sizeFor = [&](double radius, bool hasOwners) {
+        return Size{2 * (radius + sideWidth(scene, hasOwners)), circleHeight(scene, radius)};
+    };
+    Placement placement{
+        Dock::center, sizeFor(scene.view.needs.miniature ? 72 : 80, false), {410, 400}};
+    if (scene.view.needs.still)
+        placement = {Dock::center,
+                     sizeFor(scene.view.needs.abbreviations ? minRingRadius : 50, false),
+                     sizeFor(80, true)};
+    return placement;
+}
+
 }  // namespace lockstep::figures::ring

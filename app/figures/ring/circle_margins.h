@@ -6,6 +6,7 @@
 
 namespace lockstep::figures::ring {
 
+inline constexpr double minRingRadius = 40;
 inline constexpr double maxNameInDisc = 24;
 inline constexpr double ownerArrow = 17;
 inline constexpr std::size_t maxNamedPoints = 32;
@@ -23,5 +24,6 @@ double sideWidth(const Scene& scene, bool hasOwners);
 double stackedOwnersHeight(const Scene& scene);
 // With the labels. A worksheet always has room for its blanks.
 double circleHeight(const Scene& scene, double radius);
+Placement circlePlacement(const Scene& scene);
 
 }  // namespace lockstep::figures::ring

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "session/playback/cue.h"
 
+#include <algorithm>
+#include <map>
+
 #include "base/message.h"
 #include "base/text.h"
 #include "drawing/item_id.h"
@@ -157,6 +160,24 @@ PlacedNotes notesOf(const Timeline& timeline) {
                 notes.push_back({branch, step, std::move(note)});
     }
     return notes;
+}
+
+std::vector<std::size_t> notesOnPath(const Timeline& timeline, const PlacedNotes& notes) {
+    const std::vector<BranchInfo> branches = timeline.branches();
+    std::map<int, std::pair<Step, Time>> ends{{timeline.branch(), {~Step(), Time::max()}}};
+    for (int at = timeline.branch(); at > 0;) {
+        const BranchInfo& branch = branches[static_cast<std::size_t>(at)];
+        ends[branch.parent] = std::min(ends[at], {branch.fork, branch.forkTime});
+        at = branch.parent;
+    }
+    std::vector<std::size_t> found;
+    for (std::size_t i = 0; i < notes.size(); ++i) {
+        const auto end = ends.find(notes[i].branch);
+        if (end != ends.end() && std::pair(notes[i].step, notes[i].note.time) <= end->second)
+            found.push_back(i);
+    }
+    std::ranges::stable_sort(found, {}, [&](std::size_t i) { return notes[i].step; });
+    return found;
 }
 
 Cue cueOfNote(const PlacedNotes& notes, std::size_t index) {

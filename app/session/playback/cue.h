@@ -60,6 +60,8 @@ struct PlacedNote {
 using PlacedNotes = std::vector<PlacedNote>;
 
 PlacedNotes notesOf(const Timeline& timeline);
+// The indexes of the notes that the current branch passes.
+std::vector<std::size_t> notesOnPath(const Timeline& timeline, const PlacedNotes& notes);
 Cue cueOfNote(const PlacedNotes& notes, std::size_t index);
 
 // The caller sets the position of these cues.

@@ -15,25 +15,6 @@ namespace {
 // After so many steps without a cue, everything may be told once more.
 constexpr Step quietSteps = 300;
 
-// The indexes of the notes that the current branch passes.
-std::vector<std::size_t> notesOnPath(const Timeline& timeline, const PlacedNotes& notes) {
-    const std::vector<BranchInfo> branches = timeline.branches();
-    std::map<int, std::pair<Step, Time>> ends{{timeline.branch(), {~Step(), Time::max()}}};
-    for (int at = timeline.branch(); at > 0;) {
-        const BranchInfo& branch = branches[static_cast<std::size_t>(at)];
-        ends[branch.parent] = std::min(ends[at], {branch.fork, branch.forkTime});
-        at = branch.parent;
-    }
-    std::vector<std::size_t> found;
-    for (std::size_t i = 0; i < notes.size(); ++i) {
-        const auto end = ends.find(notes[i].branch);
-        if (end != ends.end() && std::pair(notes[i].step, notes[i].note.time) <= end->second)
-            found.push_back(i);
-    }
-    std::ranges::stable_sort(found, {}, [&](std::size_t i) { return notes[i].step; });
-    return found;
-}
-
 // {name} is the part of the fact's name that its pattern leaves open. Empty if nothing has changed.
 EventFields largestChange(const lesson::Sandbox::Answer& spec, const script::FactList& before,
                           const WorldFacts& facts) {

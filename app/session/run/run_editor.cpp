@@ -6,6 +6,7 @@
 #include "script/action_text.h"
 #include "script/recording.h"
 #include "script/runaway.h"
+#include "session/playback/cue_table.h"
 #include "session/run/simulation.h"
 #include "session/run/starting_state.h"
 
@@ -28,7 +29,12 @@ bool changesMoreThanLabels(const figures::Edit& edit, const Timeline& timeline) 
     return script::writeHead(header) != script::writeHead(relabeled);
 }
 
-void relabelRun(Run& run, const figures::Edit& edit) {
+// A new name changes nothing that happens, so the note on screen stays.
+void relabelRun(Simulation& simulation, const figures::Edit& edit) {
+    Run& run = simulation.run;
+    const Cue* cue = simulation.playback.cue();
+    const auto note =
+        cue && cue->source == Cue::Source::note ? std::optional(cue->noteIndex) : std::nullopt;
     const Setup& setup = run.timeline().setup();
     Scenario header = setup.scenario;
     edit.change(header);
@@ -36,6 +42,7 @@ void relabelRun(Run& run, const figures::Edit& edit) {
         header.labels.emplace(entry.first, "");
     for (const auto& [name, label] : header.labels)
         if (label != setup.label(name)) run.relabel(name, label);
+    if (note) simulation.playback.jumpTo(cueOfNote(run.cues().notes(), *note));
 }
 
 }  // namespace
@@ -114,7 +121,7 @@ std::string applyEdit(Simulation& simulation, const figures::Edit& edit, bool is
         if (!error.empty()) return error;
         if (changesMoreThanLabels(edit, run.timeline()))
             return simulation.sandbox.changeHeader(edit);
-        if (edit.change) relabelRun(run, edit);
+        if (edit.change) relabelRun(simulation, edit);
         for (const figures::EditAction& action : edit.actions)
             if (error.empty()) error = simulation.sandbox.act(action.in(run.timeline().setup()));
         return error.empty() && edit.wait ? runFor(run, *edit.wait) : error;

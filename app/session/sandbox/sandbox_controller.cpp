@@ -27,6 +27,10 @@ SandboxController::SandboxController(Run& run, Playback& playback, const LessonF
         actions_.reset();
         deferredValue_.reset();
     });
+    run_.historyChanged.subscribe([this] {
+        if (run_.hasTimeline() && run_.timeline().setup().scenario.labels != labelsOfCues_)
+            arrangeCues();
+    });
     run_.moved.subscribe([this](Move) {
         if (!std::exchange(hasActed_, false)) return;
         closeMenu();

@@ -18,6 +18,7 @@
 #include "script/setting_id.h"
 #include "session/lesson/lesson_flow.h"
 #include "session/playback/playback.h"
+#include "session/run/prose_names.h"
 #include "session/run/run.h"
 #include "session/run/starting_state.h"
 #include "session/sandbox/sandbox_actions.h"
@@ -160,6 +161,7 @@ private:
     void addOrigin(Origin origin);
     static std::string recordScenario(Origin& origin, Timeline& timeline);
     void arrangeScreen();
+    void arrangeCues();
     void noteUserSteps(const Timeline::Savepoint& before);
     bool isOwnRun() const;
     HeaderChange startingChangeFor(const Action& action) const;
@@ -172,6 +174,7 @@ private:
     Playback& playback_;
     const LessonFlow& flow_;
     bool hasActed_ = false;
+    Labels labelsOfCues_;
     const Timeline* superseded_ = nullptr;    // while it is being replaced
     std::weak_ptr<Timeline> edited_;          // the result of editStart(), until the user acts
     std::optional<DialValue> deferredValue_;  // of the dragged setting

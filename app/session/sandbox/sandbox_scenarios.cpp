@@ -7,6 +7,7 @@
 #include "lesson/link_ids.h"
 #include "script/reader.h"
 #include "session/playback/cue_table.h"
+#include "session/run/prose_names.h"
 #include "session/sandbox/first_run.h"
 #include "session/sandbox/sandbox_controller.h"
 #include "session/sandbox/scenario_screen.h"
@@ -82,10 +83,24 @@ void SandboxController::arrangeScreen() {
     const TopicInterface* topic = &run_.timeline().topic();
     const bool isNewScenario = example_ && std::exchange(lastExample_, example_) != example_;
     resetsPanels_ = std::exchange(lastTopic_, topic) != topic || isNewScenario;
-    const Origin* origin = originOf(run_.timeline());
-    run_.setCues(std::make_shared<CueTable>(
-        run_.timeline(), all,
-        origin && origin->isAsWritten ? origin->script.notes() : notesOf(run_.timeline())));
+    arrangeCues();
+}
+
+// A scenario's notes call its nodes by the names that the user has given them.
+void SandboxController::arrangeCues() {
+    const Timeline& timeline = run_.timeline();
+    const Origin* origin = originOf(timeline);
+    const bool isScenario = origin && origin->isAsWritten;
+    PlacedNotes notes = isScenario ? origin->script.notes() : notesOf(timeline);
+    for (std::size_t i = 0; isScenario && i < notes.size(); ++i) {
+        Note& note = notes[i].note;
+        for (std::string* text :
+             {&note.text, &note.options.title, &note.options.reason, &note.options.offer})
+            replaceNamesIn(*text, timeline.setup().scenario.labels);
+    }
+    labelsOfCues_ = timeline.setup().scenario.labels;
+    run_.setCues(
+        std::make_shared<CueTable>(timeline, contentOf(timeline.topic()), std::move(notes)));
 }
 
 // Leaves the timeline at the scenario's opening.
