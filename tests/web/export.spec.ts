@@ -216,7 +216,8 @@ test('a scenario exports exactly its sentences', async ({ page }) => {
     const pptx = await download(page, 'pptx');
     expect(slideCount(pptx)).toBe(12);
     const slide = unzip(pptx).get('ppt/slides/slide2.xml')?.toString();
-    expect(slide?.match(/(?<=<a:t>)[^<]*/g)?.join(' ')).toContain('Each ring is an election timer');
+    const words = slide?.match(/(?<=<a:t>)[^<]*/g)?.join('');
+    expect(words).toContain('Each ring is an election timer');
 });
 
 test('the dialog limits the steps, and remembers the other choices', async ({ page }) => {

@@ -38,7 +38,7 @@ public:
             return !hasPoolOnWire_;
         }
         // Without a limit, the threads are only there to end manual calls.
-        if (!world_.around.arrivals && hasRoomBelow() && !world_.calls.empty()) {
+        if (!world_.around.arrivals && place_.hasThreadRow && !world_.calls.empty()) {
             addManualThreads();
             return true;
         }
@@ -48,12 +48,6 @@ public:
     }
 
 private:
-    bool hasRoomBelow() const {
-        constexpr double noteHeight = 17;
-        return row_.width > 0 &&
-               (!place_.outline || row_.bottom() + noteHeight < place_.outline->bottom());
-    }
-
     void addBox(const Rect& outline) {
         addMark(figure_, {"caller", "outline"}, Role::decoration, Layer::links)
             .add("body", Box{outline, 14}, outlined(Ink::panel, Ink::follower, 2));

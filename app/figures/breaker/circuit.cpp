@@ -38,11 +38,16 @@ struct CircuitSizes {
     double minHeight = 0;
     double largestToken = 27;
     std::size_t maxRoundHosts = 3;
+    bool hasThreadRow = true;
 };
 
 // Nothing travels in a frame, so its wires can be shorter.
-constexpr CircuitSizes frameSizes{
-    .minGate = 134, .minWire = 34, .minHost = 64, .nameHeight = 5, .windowTray = 62};
+constexpr CircuitSizes frameSizes{.minGate = 134,
+                                  .minWire = 34,
+                                  .minHost = 64,
+                                  .nameHeight = 5,
+                                  .windowTray = 62,
+                                  .hasThreadRow = false};
 constexpr CircuitSizes laneSizes{.maxCallerRadius = minCallerRadius,
                                  .callerHeight = 36,
                                  .notesWidth = 88,
@@ -281,7 +286,8 @@ private:
             return {around(caller_ - Point{radius_, 0}, {2 * radius_, 2 * radius_}),
                     {},
                     notes,
-                    caller_.y - radius_ - area_.y};
+                    caller_.y - radius_ - area_.y,
+                    sizesOf(scene_).hasThreadRow};
         const Rect& gate = lanes_.front().gate.box;
         const bool isLow = isLowCircuit(scene_);
         const double margin = isLow ? 3.5 : 5;
@@ -296,7 +302,8 @@ private:
         return {{area_.x, caller_.y - height / 2, caller_.x - area_.x, height},
                 Rect{area_.x + 1, top, gate.right() + margin - area_.x - 1, bottom - top},
                 notes,
-                caller_.y - height / 2 - area_.y};
+                caller_.y - height / 2 - area_.y,
+                sizesOf(scene_).hasThreadRow};
     }
 
     void addHost(std::size_t row) {

@@ -14,7 +14,8 @@ struct CallerPlace {
     Rect body;                    // its wire begins in the middle of the right side
     std::optional<Rect> outline;  // around a single caller and its breakers
     double notesWidth = 0;
-    double headroom = 0;  // above its body
+    double headroom = 0;        // above its body
+    bool hasThreadRow = false;  // for the calls that the user can end
 };
 // Returns whether it has notes below its wire.
 bool addCaller(Figure& figure, const Scene& scene, const CallerPlace& place);
