@@ -3,8 +3,8 @@
 #pragma once
 
 #include "cli/arguments.h"
-#include "cli/scene_list.h"
 #include "cli/export_order.h"
+#include "cli/scene_list.h"
 
 namespace lockstep::cli {
 
@@ -14,7 +14,6 @@ bool wantsDocument(const Arguments& arguments);
 
 // These return the exit code.
 int exportSavedFigure(const Arguments& arguments);
-int exportAsDocument(const Arguments& arguments, const ExportOrder& order,
-                     const SceneList& list);
+int exportAsDocument(const Arguments& arguments, const ExportOrder& order, const SceneList& list);
 
 }  // namespace lockstep::cli

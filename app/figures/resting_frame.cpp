@@ -48,7 +48,7 @@ std::vector<Mark> withoutAnswers(std::vector<Mark> marks,
                                  const std::vector<std::string>& givenFacts) {
     for (Mark& mark : marks) {
         const bool isGiven =
-            mark.reveals.empty() || std::ranges::contains(givenFacts, mark.reveals);
+            mark.reveals.empty() || std::ranges::count(givenFacts, mark.reveals) > 0;
         if (mark.isAnswer || !isGiven) mark.parts.clear();
         std::erase_if(mark.parts, [](const Part& part) { return part.isAnswer; });
         std::ranges::move(mark.blanks, std::back_inserter(mark.parts));

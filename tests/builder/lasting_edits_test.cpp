@@ -123,10 +123,10 @@ protected:
         std::set<std::string> texts;
         for (const auto& [key, text] : frame.labels)
             if (text.starts_with('@') &&
-                std::ranges::contains(placed.labels, key, &PlacedLabel::key))
+                std::ranges::count(placed.labels, key, &PlacedLabel::key) > 0)
                 texts.insert(text);
         for (const figures::Callout& callout : frame.callouts)
-            if (std::ranges::contains(placed.items, callout.item, &FrameItem::item))
+            if (std::ranges::count(placed.items, callout.item, &FrameItem::item) > 0)
                 texts.insert(callout.text);
         return texts;
     }
@@ -215,7 +215,7 @@ TEST_F(LastingEdits, LongNamesOnARingRemoveNoKey) {
     open(text.insert(text.find("expect keys.B"), names));
     for (const PlacedFrame& frame : editor->composition().frames) {
         for (const std::string& key : keys)
-            EXPECT_TRUE(std::ranges::contains(frame.labels, "key/" + key, &PlacedLabel::key))
+            EXPECT_TRUE(std::ranges::count(frame.labels, "key/" + key, &PlacedLabel::key) > 0)
                 << key;
     }
 }

@@ -58,9 +58,9 @@ TEST_F(ScenarioExport, KeepsTheNotesThatWereShownBeforeTheUserLeft) {
     ASSERT_GT(titles.size(), 4U);
     EXPECT_EQ(titles[0], notes[0].note.options.title);
     EXPECT_EQ(titles[1], notes[1].note.options.title);
-    EXPECT_FALSE(std::ranges::contains(titles, notes[2].note.options.title));
-    EXPECT_FALSE(std::ranges::contains(titles, "S1 is a candidate"));
-    EXPECT_TRUE(std::ranges::contains(titles, "Two leaders"));
+    EXPECT_FALSE(std::ranges::count(titles, notes[2].note.options.title) > 0);
+    EXPECT_FALSE(std::ranges::count(titles, "S1 is a candidate") > 0);
+    EXPECT_TRUE(std::ranges::count(titles, "Two leaders") > 0);
 }
 
 TEST_F(ScenarioExport, CallsARenamedServerByItsNewName) {

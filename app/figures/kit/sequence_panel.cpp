@@ -288,7 +288,7 @@ Panel sequencePanel(std::string name, Sequence sequence, const ViewState& view) 
     editSequence(sequence, view.edits.get());
     const auto& shown = view.framePanels;
     if (const bool isBlank = view.needs.blanks;
-        isBlank || std::ranges::contains(shown, answerKeyPanelName)) {
+        isBlank || std::ranges::count(shown, answerKeyPanelName) > 0) {
         Panel numbered = worksheetPanel(std::move(name), std::move(sequence), !isBlank);
         numbered.frame.onWorksheet = OnWorksheet::asDrawn;
         return numbered;

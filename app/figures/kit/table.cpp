@@ -369,7 +369,7 @@ FrameParts tableLegends(const Table& table) {
     for (const Table::Row& row : table.rows) {
         const LegendItem badge = row.isDown ? crashedBadge() : row.badge;
         if (!table.hasBadges || !badge.icon ||
-            std::ranges::contains(frame.legend, badge.id, &LegendItem::id))
+            std::ranges::count(frame.legend, badge.id, &LegendItem::id) > 0)
             continue;
         frame.legend.push_back(badge);
         if (row.isDown) frame.worksheetLegend = {badge};

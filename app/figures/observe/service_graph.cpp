@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The user and the five services as a call graph, with the messages between them and the critical
 // path of one request.
+#include <algorithm>
 #include <array>
+#include <iterator>
 #include <set>
+#include <span>
 #include <tuple>
 #include <utility>
 
@@ -289,7 +292,7 @@ private:
         mark.isAnswer = true;
         mark.blanks = idle.marks.front().parts;
         if (world_.at(id).offset != Duration{} || !world_.at(id).propagates)
-            mark.blanks.append_range(std::span(mark.parts).subspan(note));
+            std::ranges::copy(std::span(mark.parts).subspan(note), std::back_inserter(mark.blanks));
     }
 
     // One pill per service. What distorts its spans matters more than its timing.
