@@ -35,6 +35,7 @@ void relabelRun(Simulation& simulation, const figures::Edit& edit) {
     const Cue* cue = simulation.playback.cue();
     const auto note =
         cue && cue->source == Cue::Source::note ? std::optional(cue->noteIndex) : std::nullopt;
+    const Time time = run.shownTime();
     const Setup& setup = run.timeline().setup();
     Scenario header = setup.scenario;
     edit.change(header);
@@ -42,7 +43,13 @@ void relabelRun(Simulation& simulation, const figures::Edit& edit) {
         header.labels.emplace(entry.first, "");
     for (const auto& [name, label] : header.labels)
         if (label != setup.label(name)) run.relabel(name, label);
-    if (note) simulation.playback.jumpTo(cueOfNote(run.cues().notes(), *note));
+    if (!note) return;
+    // The run may have gone on under the note.
+    Cue renamed = cueOfNote(run.cues().notes(), *note);
+    renamed.branch = run.timeline().branch();
+    renamed.step = run.timeline().step();
+    renamed.time = time;
+    simulation.playback.jumpTo(std::move(renamed));
 }
 
 }  // namespace
