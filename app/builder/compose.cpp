@@ -53,7 +53,6 @@ public:
     Composer(const Document& document, const figures::TopicFigures& topic,
              const ComposeOptions& options, GridLimits limits, Detail detail)
         : document_(document),
-          topic_(topic),
           options_(options),
           limits_(limits),
           panels_(document, topic),
@@ -380,7 +379,6 @@ private:
     }
 
     const Document& document_;
-    const figures::TopicFigures& topic_;
     const ComposeOptions& options_;
     GridLimits limits_;
     FramePanels panels_;
