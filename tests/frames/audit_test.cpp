@@ -54,8 +54,12 @@ Sources thirdOfReportedRuns(std::size_t first) {
     const std::filesystem::directory_iterator folder(testing::sourceFolder() / "tests/frames/runs");
     const std::set<std::filesystem::path> files(begin(folder), end(folder));
     Sources all;
-    for (const std::filesystem::path& file : files)
+    for (const std::filesystem::path& file : files) {
         all.push_back(fileSource(file.string()));
+        // A Paxos script opens on the board, but these faults were reported in the other picture.
+        if (file.filename().string().starts_with("paxos-"))
+            all.push_back(fileSource(file.string(), {"cluster", "slots", "phases", "acceptors"}));
+    }
     return thirdOf(all, first);
 }
 

@@ -348,14 +348,14 @@ Sources everythingOf(const std::string& topic) {
     return all;
 }
 
-Source fileSource(const std::string& path) {
-    return {path, [path](const FrameSink& sink) {
+Source fileSource(const std::string& path, const std::vector<std::string>& panels) {
+    return {path, [path, panels](const FrameSink& sink) {
                 const io::ReadResult file = io::readFile(path, script::longestText);
                 if (!file.error.empty()) return file.error;
                 if (path.ends_with(builder::figureExtension)) return watchFigure(file.bytes, sink);
                 if (!lesson::hasLessonEnding(path)) {
                     const std::string error =
-                        scriptSource(path, file.bytes, fileSeconds).watch(sink);
+                        scriptSource(path, file.bytes, fileSeconds, panels).watch(sink);
                     return error.empty() ? watchVideo(file.bytes, fileVideoSteps, sink) : error;
                 }
                 const lesson::Reading reading = lesson::readLesson(path, file.bytes);

@@ -40,7 +40,7 @@ Sources problemsOf(const std::string& topic);
 Sources everythingOf(const std::string& topic);
 
 // A script, a lesson or a figure, by the file's extension.
-Source fileSource(const std::string& path);
+Source fileSource(const std::string& path, const std::vector<std::string>& panels = {});
 // A run that is played, and then stepped through, from its start. `panels` may be empty.
 Source scriptSource(std::string name, std::string script, double seconds,
                     std::vector<std::string> panels = {}, const Screen& screen = windowScreen);
