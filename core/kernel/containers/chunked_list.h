@@ -24,14 +24,14 @@ public:
     bool empty() const { return size_ == 0; }
 
     const T& operator[](std::size_t at) const {
-        return chunk(at / chunkSize)->items[at % chunkSize];
+        return (*chunk(at / chunkSize))[at % chunkSize];
     }
     const T& back() const { return (*this)[size_ - 1]; }
 
     void pushBack(const T& value) {
         const std::size_t place = size_ % chunkSize;
         if (place == 0) addChunk();
-        own(chunks_.back()).items[place] = value;
+        own(chunks_.back())[place] = value;
         ++size_;
     }
 
@@ -43,18 +43,18 @@ public:
         const std::size_t number = at / chunkSize;
         const std::size_t group = number / width;
         Handle<Chunk>& chunk = group < groupCount()
-                                   ? own(ownGroup(group)).items[number % width]
+                                   ? own(ownGroup(group))[number % width]
                                    : chunks_[number - groupCount() * width];
-        return own(chunk).items[at % chunkSize];
+        return own(chunk)[at % chunkSize];
     }
 
     // Keeps the first `count` members. Requires count <= size().
     void truncate(std::size_t count) {
         size_ = static_cast<std::uint32_t>(count);
         while (count < groupCount() * width * chunkSize) {
-            auto& blocks = own(blocks_).items;
-            auto& groups = own(blocks.back()).items;
-            const auto& last = groups.back()->items;
+            auto& blocks = own(blocks_);
+            auto& groups = own(blocks.back());
+            const auto& last = *groups.back();
             chunks_.assign(last.begin(), last.end());
             groups.pop_back();
             if (groups.empty()) blocks.pop_back();
@@ -77,7 +77,7 @@ public:
             const std::size_t block = group / width;
             const bool grouped = group < a.groupCount_ && group < b.groupCount_;
             if (grouped && a.block(block) == b.block(block)) {
-                at = (block * width + a.block(block)->items.size()) * width *
+                at = (block * width + a.block(block)->size()) * width *
                      chunkSize;
             } else if (grouped && a.group(group) == b.group(group)) {
                 at = (group + 1) * width * chunkSize;
@@ -103,33 +103,24 @@ private:
     // large members get small chunks.
     static constexpr std::size_t chunkSize = sizeof(T) > 64 ? 8 : 32;
 
-    template <class Item, std::size_t count>
-    struct Shared {
-        std::array<Item, count> items{};
-    };
-
     template <class Target>
     using Handle = std::shared_ptr<Target>;
 
-    using Chunk = Shared<T, chunkSize>;
-    using Group = Shared<Handle<Chunk>, width>;
-    template <class Item>
-    struct SharedVector {
-        std::vector<Item> items;
-    };
+    using Chunk = std::array<T, chunkSize>;
+    using Group = std::array<Handle<Chunk>, width>;
     // Up to 32 groups. This level keeps changing a member of a long list cheap.
-    using Block = SharedVector<Handle<Group>>;
-    using Blocks = SharedVector<Handle<Block>>;
+    using Block = std::vector<Handle<Group>>;
+    using Blocks = std::vector<Handle<Block>>;
 
     std::size_t groupCount() const { return groupCount_; }
     const Block* block(std::size_t number) const {
-        return blocks_->items[number].get();
+        return (*blocks_)[number].get();
     }
     const Group* group(std::size_t number) const {
-        return block(number / width)->items[number % width].get();
+        return (*block(number / width))[number % width].get();
     }
     Handle<Group>& ownGroup(std::size_t number) {
-        return own(own(blocks_).items[number / width]).items[number % width];
+        return own(own(blocks_)[number / width])[number % width];
     }
 
     // What a handle names, copied first if others read it too.
@@ -150,18 +141,18 @@ private:
     const Chunk* chunk(std::size_t number) const {
         const std::size_t grouped = groupCount() * width;
         if (number >= grouped) return chunks_[number - grouped].get();
-        return group(number / width)->items[number % width].get();
+        return (*group(number / width))[number % width].get();
     }
 
     void addChunk() {
         if (chunks_.size() == width) {
             auto group = std::make_shared<Group>();
-            std::move(chunks_.begin(), chunks_.end(), group->items.begin());
+            std::move(chunks_.begin(), chunks_.end(), group->begin());
             if (!blocks_.get()) blocks_ = std::make_shared<Blocks>();
-            auto& blocks = own(blocks_).items;
+            auto& blocks = own(blocks_);
             if (groupCount_ % width == 0)
                 blocks.push_back(std::make_shared<Block>());
-            own(blocks.back()).items.push_back(std::move(group));
+            own(blocks.back()).push_back(std::move(group));
             ++groupCount_;
             chunks_.clear();
         }
