@@ -19,11 +19,11 @@ eventual::State copyOf(std::uint16_t server) {
         eventual::Item item;
         item.id = {{0}, i};
         item.word = static_cast<Symbol>(i);
-        state.items.push_back(item);
+        state.items.put(item);
     }
     eventual::Item own;
     own.id = {{static_cast<std::uint16_t>(server + 1)}, 1};
-    state.items.push_back(own);
+    state.items.put(own);
     state.seen.runs = {{{0}, 1, size - 1}, {own.id.server, 1, 1}};
     return state;
 }

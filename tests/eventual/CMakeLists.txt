@@ -5,6 +5,7 @@ lockstep_test(test_eventual
   eventual_test.cpp
   explore_test.cpp
   figure_test.cpp
+  items_test.cpp
   merge_test.cpp
   random_walk_test.cpp
   spread_test.cpp

@@ -30,3 +30,11 @@ workloads:
   - name: register
     setup: spread gossip; gossip 100 ms; type register
     round: write S1 a$; write S2 b$; run 300 ms
+  - name: set
+    setup: spread gossip; gossip 100 ms; type set
+    round: add S1 a$; add S2 b$; add S3 c; run 300 ms; remove S1 c; remove S2 a$
+    hasGrowingList: true
+  - name: flooded-set
+    setup: spread flood; type set
+    round: add S1 a$; add S2 b$; add S3 c; run 300 ms; remove S1 c; remove S2 a$
+    hasGrowingList: true

@@ -6,6 +6,7 @@ add_library(lockstep_eventual STATIC
   cost.cpp
   edit.cpp
   facts.cpp
+  items.cpp
   links.cpp
   merge.cpp
   spread.cpp

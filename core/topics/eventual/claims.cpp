@@ -59,32 +59,14 @@ const char* whyNotSame(const World&, const World& after) {
 // large one.
 constexpr std::uint16_t mostMerged = 4;
 
-// Items are merged one by one. So large copies are tried without the items at
-// both ends that all of them have alike.
-void keepDifferences(std::vector<Shared<State>>& copies) {
-    constexpr std::ptrdiff_t fewItems = 32;
-    const std::vector<Item>& first = copies.front()->items;
-    std::ptrdiff_t fewest = std::ssize(first);
-    for (const auto& copy : copies)
-        fewest = std::min(fewest, std::ssize(copy->items));
-    if (fewest <= fewItems) return;
-    const auto alike = [](auto one, auto other, std::ptrdiff_t most) {
-        if (&*one == &*other) return most;
-        return std::mismatch(one, one + most, other).first - one;
-    };
-    std::ptrdiff_t front = fewest;
-    for (const auto& copy : copies)
-        front = alike(first.begin(), copy->items.begin(), front);
-    std::ptrdiff_t back = fewest - front;
-    for (const auto& copy : copies)
-        back = alike(first.rbegin(), copy->items.rbegin(), back);
-    for (auto& copy : copies) {
-        copy.value = std::make_shared<const State>(
-            State{copy->seen,
-                  copy->counts,
-                  copy->write,
-                  {copy->items.begin() + front, copy->items.end() - back}});
+// Items are merged one by one, so a step needs to try only those it changed.
+Shared<State> limitedTo(const std::vector<Item>& changes, Shared<State> whole) {
+    if (whole->items.size() == 0) return whole;
+    State part{whole->seen, whole->counts, whole->write, {}};
+    for (const Item& change : changes) {
+        if (const Item* item = whole->items.find(change)) part.items.put(*item);
     }
+    return {std::make_shared<const State>(std::move(part))};
 }
 
 void mergesInAnyOrder(const World& before, const World& after, Broken broken) {
@@ -94,12 +76,13 @@ void mergesInAnyOrder(const World& before, const World& after, Broken broken) {
     const auto count = static_cast<std::uint16_t>(
         std::min<std::size_t>(after.cluster.size(), mostMerged));
     eachChanged(before, after, [&](ServerId id) {
+        const std::vector<Item> changes =
+            after.stateOf(id).items.changesSince(before.stateOf(id).items);
         std::vector<Shared<State>> copies;
         copies.reserve(count + 1U);
         for (ServerId one{0}; one.index < count; ++one.index)
-            copies.push_back(after.at(one).state);
-        copies.push_back(after.at(id).state);
-        keepDifferences(copies);
+            copies.push_back(limitedTo(changes, after.at(one).state));
+        copies.push_back(limitedTo(changes, after.at(id).state));
         const State& a = *copies.back();
         if (merge(a, a) != a) {
             broken(
@@ -155,11 +138,17 @@ const char* whyNoWrites(const World&, const World& after) {
                                             : "the data type is not a register";
 }
 
+const Item* itemOf(const std::vector<const Item*>& byId, UpdateId id) {
+    const std::size_t index = indexOf(byId, id);
+    return index < byId.size() ? byId[index] : nullptr;
+}
+
 // Whether an item hangs at another, or at one that does.
-bool hangsAt(const State& state, const Item& item, UpdateId other) {
+bool hangsAt(const std::vector<const Item*>& byId, const Item& item,
+             UpdateId other) {
     const Item* at = &item;
     while (at && at->id != other)
-        at = itemOf(state, at->beside);
+        at = itemOf(byId, at->beside);
     return at != nullptr;
 }
 
@@ -168,15 +157,16 @@ bool hangsAt(const State& state, const Item& item, UpdateId other) {
 void wordsStayTogether(const World& before, const World& after, Broken broken) {
     eachChanged(before, after, [&](ServerId id) {
         const State& state = after.stateOf(id);
+        const std::vector<const Item*> byId = state.items.byId();
         const std::vector<const Item*> order = inOrder(state);
         for (std::size_t i = 0; i < order.size(); ++i) {
             const Item& word = *order[i];
             const UpdateId next{word.id.server, word.id.number + 1};
-            const Item* follows = itemOf(state, next);
+            const Item* follows = itemOf(byId, next);
             if (!follows || follows->place != word.place + 1) continue;
             for (std::size_t at = i + 1;
                  at < order.size() && order[at] != follows; ++at) {
-                if (hangsAt(state, *order[at], word.id)) continue;
+                if (hangsAt(byId, *order[at], word.id)) continue;
                 broken(
                     "In {server}'s list, '{stranger}' appears between '{word}' "
                     "and '{next}', which were inserted together.",

@@ -33,17 +33,20 @@ struct Update {
     std::uint32_t last;
 };
 
-void addTo(std::vector<Item>& items, const Item& item) {
-    const auto isBefore = [](const Item& a, const Item& b) {
-        return a.id < b.id;
-    };
-    items.insert(std::upper_bound(items.begin(), items.end(), item, isBefore),
-                 item);
+void put(Update& update, const Item& item) {
+    update.state.items.put(item);
+    update.news.items.put(item);
 }
 
-void add(Update& update, const Item& item) {
-    addTo(update.state.items, item);
-    addTo(update.news.items, item);
+// A set loses every addition of the word, and a list only the first one.
+std::vector<Item> itemsToRemove(const World& world, ServerId at, Symbol word) {
+    const State& state = world.stateOf(at);
+    std::vector<Item> items = state.items.present(word);
+    if (world.settings.type != Type::list || items.size() < 2) return items;
+    const std::vector<const Item*> order = inOrder(state);
+    return {**std::ranges::find_if(order, [&](const Item* item) {
+        return !item->removed && item->word == word;
+    })};
 }
 
 void finish(World& world, Update update, const Playing& playing) {
@@ -193,7 +196,7 @@ void add(World& world, ServerId at, Symbol word, const Playing& playing) {
     }
     item.id = update.id();
     item.word = word;
-    add(update, item);
+    put(update, item);
     finish(world, std::move(update), playing);
     say(playing, events.updated,
         "{server} adds {word}. The update is applied locally, without "
@@ -205,32 +208,21 @@ void add(World& world, ServerId at, Symbol word, const Playing& playing) {
 // A removed item stays in the state as a tombstone. Without the tombstone,
 // merging with a replica that still has the item would bring it back.
 void remove(World& world, ServerId at, Symbol word, const Playing& playing) {
-    const bool isList = world.settings.type == Type::list;
-    Update update(world, at);
-    std::vector<UpdateId> removed;
-    for (const Item* item : inOrder(update.state)) {
-        const bool isMeant = !item->removed && item->word == word;
-        if (isMeant && (!isList || removed.empty()))
-            removed.push_back(item->id);
-    }
-    if (removed.empty()) {
+    const std::vector<Item> items = itemsToRemove(world, at, word);
+    if (items.empty()) {
         say(playing, events.nothingToRemove,
             "{server} does not have {word}, so there is nothing to remove. A "
             "replica can remove only the additions that it has seen.",
             at, word);
         return;
     }
-    const auto isRemoved = [&](const Item& item) {
-        return std::find(removed.begin(), removed.end(), item.id) !=
-               removed.end();
-    };
-    if (world.has(Flaw::plainRemove)) {
-        std::erase_if(update.state.items, isRemoved);
-    } else {
-        for (Item& item : update.state.items) {
-            if (!isRemoved(item)) continue;
-            item.removed = true;
-            update.news.items.push_back(item);
+    Update update(world, at);
+    for (Item item : items) {
+        item.removed = true;
+        if (world.has(Flaw::plainRemove)) {
+            update.state.items.erase(item);
+        } else {
+            put(update, item);
         }
     }
     finish(world, std::move(update), playing);
@@ -249,7 +241,7 @@ void insert(World& world, ServerId at, std::uint32_t wordsBefore,
         item.id = update.id(i);
         item.word = words[i];
         item.place = static_cast<std::uint32_t>(i);
-        add(update, item);
+        put(update, item);
         if (world.has(Flaw::mixesWords)) continue;
         // The next word follows this one.
         item.beside = item.id;

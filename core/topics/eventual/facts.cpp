@@ -16,8 +16,8 @@ std::string textOf(const World& world, Symbol word) {
 
 std::string elementsOf(const World& world, const State& state) {
     std::vector<std::string> words;
-    for (const Item& item : state.items) {
-        if (!item.removed) words.push_back(textOf(world, item.word));
+    for (const Item* item : state.items.byId()) {
+        if (!item->removed) words.push_back(textOf(world, item->word));
     }
     std::sort(words.begin(), words.end());
     words.erase(std::unique(words.begin(), words.end()), words.end());

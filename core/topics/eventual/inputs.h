@@ -14,7 +14,7 @@ inline constexpr std::uint32_t mostAtOnce = 1'000'000;
 inline InputValues itemsAtActor(const Inputs& in) {
     const auto& world = in.world<World>();
     InputValues items;
-    for (const Item& item : world.stateOf(in.actor()).items) {
+    for (const Item& item : world.stateOf(in.actor()).items.toList()) {
         if (!item.removed)
             items.emplace_back(world.setup->symbols.text(item.word));
     }

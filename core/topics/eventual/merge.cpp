@@ -8,17 +8,18 @@
 namespace lockstep::eventual {
 namespace {
 
-// The parts of two lists, in their order: `ofBoth` makes one of two with the
-// same key, `ofOne` takes over what only one list has. Runs that only the first
-// list has are copied at once, for the second is often a single update.
-template <class Part, class Key, class OfBoth, class OfOne>
-std::vector<Part> joined(const std::vector<Part>& a, const std::vector<Part>& b,
-                         Key Part::*key, OfBoth ofBoth, OfOne ofOne) {
-    const auto isBefore = [key](const Part& one, const Part& other) {
-        return one.*key < other.*key;
+// The counts of both lists, by server. `ofBoth` combines two counts of the same
+// server, and `ofOne` takes over a count that only one list has. Runs from the
+// first list are copied at once, because the second is often a single update.
+template <class OfBoth, class OfOne>
+std::vector<Count> joined(const std::vector<Count>& a,
+                          const std::vector<Count>& b, OfBoth ofBoth,
+                          OfOne ofOne) {
+    const auto isBefore = [](const Count& one, const Count& other) {
+        return one.server < other.server;
     };
     if (a.empty() && b.empty()) return {};
-    std::vector<Part> all;
+    std::vector<Count> all;
     all.reserve(std::max(a.size(), b.size()) + 1);
     auto next = a.begin();
     const auto takeUpTo = [&](auto end) {
@@ -26,12 +27,12 @@ std::vector<Part> joined(const std::vector<Part>& a, const std::vector<Part>& b,
         std::transform(taken, all.end(), taken, ofOne);
         next = end;
     };
-    for (const Part& part : b) {
-        if (next != a.end() && isBefore(*next, part)) {
-            takeUpTo(std::lower_bound(next, a.end(), part, isBefore));
+    for (const Count& count : b) {
+        if (next != a.end() && isBefore(*next, count)) {
+            takeUpTo(std::lower_bound(next, a.end(), count, isBefore));
         }
-        const bool isInBoth = next != a.end() && !isBefore(part, *next);
-        all.push_back(isInBoth ? ofBoth(*next++, part) : ofOne(part));
+        const bool isInBoth = next != a.end() && !isBefore(count, *next);
+        all.push_back(isInBoth ? ofBoth(*next++, count) : ofOne(count));
     }
     takeUpTo(a.end());
     return all;
@@ -51,8 +52,7 @@ std::vector<Count> mergedCounts(const State& mine, const State& theirs,
     const auto orNothing = [](const Count& a) -> Count {
         return {a.server, std::max<std::int64_t>(a.plus, 0), a.minus};
     };
-    return joined(mine.counts, theirs.counts, &Count::server, larger,
-                  orNothing);
+    return joined(mine.counts, theirs.counts, larger, orNothing);
 }
 // [merge-counters]
 
@@ -60,12 +60,11 @@ std::vector<Count> mergedCounts(const State& mine, const State& theirs,
 // Take the union of the tagged items. If either replica has a tombstone for a
 // tag, keep the tombstone. A concurrent addition has a different tag, so it
 // survives the removal.
-std::vector<Item> mergedItems(const State& mine, const State& theirs) {
+Items mergedItems(const State& mine, const State& theirs) {
     const auto removedByEither = [](const Item& a, const Item& b) {
         return a.removed ? a : b;
     };
-    const auto asItIs = [](const Item& a) { return a; };
-    return joined(mine.items, theirs.items, &Item::id, removedByEither, asItIs);
+    return Items::united(mine.items, theirs.items, removedByEither);
 }
 // [merge-items]
 

@@ -80,10 +80,10 @@ std::optional<Sentence> flawedMerge(const World& world,
     }
     const auto isBack = [&](const Item& item) {
         return !item.removed && before.seen.contains(item.id) &&
-               !itemOf(before, item.id);
+               !before.items.find(item);
     };
     if (world.has(Flaw::plainRemove) &&
-        std::any_of(after.items.begin(), after.items.end(), isBack)) {
+        std::ranges::any_of(after.items.changesSince(before.items), isBack)) {
         // rule: eventual/merge#merge-items
         return Sentence(
             Flaw::plainRemove,

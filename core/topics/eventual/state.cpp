@@ -53,13 +53,4 @@ std::int64_t totalOf(const State& state) {
     return total;
 }
 
-const Item* itemOf(const State& state, UpdateId id) {
-    const auto isBefore = [](const Item& item, UpdateId wanted) {
-        return item.id < wanted;
-    };
-    const auto item =
-        std::lower_bound(state.items.begin(), state.items.end(), id, isBefore);
-    return item != state.items.end() && item->id == id ? &*item : nullptr;
-}
-
 }  // namespace lockstep::eventual

@@ -5,21 +5,12 @@
 #include <cstdint>
 #include <vector>
 
-#include "kernel/server_id.h"
-#include "kernel/symbols.h"
+#include "eventual/items.h"
 
 // What a server's copy is made of, so that any two copies can be merged
 // (Shapiro and others 2011, "A comprehensive study of convergent and
 // commutative replicated data types").
 namespace lockstep::eventual {
-
-// The n-th update of a server, from 1.
-struct UpdateId {
-    ServerId server;
-    std::uint32_t number = 0;  // 0: none
-
-    auto operator<=>(const UpdateId&) const = default;
-};
 
 // A set of updates: runs of numbers, by server.
 struct UpdateSet {
@@ -57,35 +48,17 @@ struct Write {
     bool operator==(const Write&) const = default;
 };
 
-enum class Side : std::uint8_t { right, left };
-
-// An element of a set, or a word of a list. What was removed is kept as
-// removed, or a copy that still has it would bring it back.
-struct Item {
-    UpdateId id;
-    Symbol word = Symbol::none;
-    bool removed = false;
-    // In a list: the item beside which it was put, none at the beginning.
-    UpdateId beside;
-    Side side = Side::right;
-    std::uint32_t place = 0;  // among the words that were put in together
-
-    bool operator==(const Item&) const = default;
-};
-
 // A copy. Of its parts only those of its type are in use.
 struct State {
     UpdateSet seen;             // the updates that went into it
     std::vector<Count> counts;  // of a counter, by server
     Write write;                // of a register
-    std::vector<Item> items;    // of a set or list, by id
+    Items items;                // of a set or list
 
     bool operator==(const State&) const = default;
 };
 
 // What a counter has come to.
 std::int64_t totalOf(const State& state);
-// The item with this id, or null.
-const Item* itemOf(const State& state, UpdateId id);
 
 }  // namespace lockstep::eventual

@@ -16,19 +16,16 @@ struct Beside {
 
 // The first is for what stands at the beginning, or beside a word that has not
 // arrived yet.
-std::vector<Beside> treeOf(const State& state) {
-    std::vector<Beside> tree(state.items.size() + 1);
-    for (std::size_t i = 0; i < state.items.size(); ++i) {
-        const Item& item = state.items[i];
-        const Item* beside = itemOf(state, item.beside);
-        const std::size_t at =
-            beside ? static_cast<std::size_t>(beside - state.items.data()) + 1
-                   : 0;
-        const bool isLeft = beside && item.side == Side::left;
+std::vector<Beside> treeOf(const std::vector<const Item*>& items) {
+    std::vector<Beside> tree(items.size() + 1);
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        const std::size_t beside = indexOf(items, items[i]->beside);
+        const std::size_t at = beside < items.size() ? beside + 1 : 0;
+        const bool isLeft = at > 0 && items[i]->side == Side::left;
         (isLeft ? tree[at].left : tree[at].right).push_back(i + 1);
     }
     const auto isEarlier = [&](std::size_t a, std::size_t b) {
-        return state.items[a - 1].place < state.items[b - 1].place;
+        return items[a - 1]->place < items[b - 1]->place;
     };
     for (Beside& beside : tree) {
         stableSort(beside.left, isEarlier);
@@ -45,7 +42,8 @@ std::vector<Beside> treeOf(const State& state) {
 // same position form separate subtrees, so they do not interleave (Fugue,
 // Weidner and Kleppmann 2023).
 std::vector<const Item*> inOrder(const State& state) {
-    const std::vector<Beside> tree = treeOf(state);
+    const std::vector<const Item*> items = state.items.byId();
+    const std::vector<Beside> tree = treeOf(items);
     struct Stop {
         std::size_t at = 0;
         bool isLeftDone = false;
@@ -64,7 +62,7 @@ std::vector<const Item*> inOrder(const State& state) {
             add(tree[stop.at].left);
             continue;
         }
-        if (stop.at > 0) order.push_back(&state.items[stop.at - 1]);
+        if (stop.at > 0) order.push_back(items[stop.at - 1]);
         add(tree[stop.at].right);
     }
     return order;
@@ -84,10 +82,9 @@ Item placeAfter(const State& state, std::size_t wordsBefore) {
     }
     Item item;
     if (next > 0) item.beside = order[next - 1]->id;
-    const bool isTaken = std::any_of(
-        state.items.begin(), state.items.end(), [&](const Item& other) {
-            return other.beside == item.beside && other.side == Side::right;
-        });
+    const bool isTaken = std::ranges::any_of(order, [&](const Item* other) {
+        return other->beside == item.beside && other->side == Side::right;
+    });
     if (isTaken) {
         item.beside = order[next]->id;
         item.side = Side::left;

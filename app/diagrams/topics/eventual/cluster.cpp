@@ -22,7 +22,7 @@ std::vector<CardItem> chipsOf(const Step& step, ServerId id) {
     std::vector<CardItem> chips;
     for (const core::Item* item : core::inOrder(step.after.stateOf(id))) {
         if (isList && item->removed) continue;
-        const bool isNew = !core::itemOf(step.before.stateOf(id), item->id);
+        const bool isNew = !step.before.stateOf(id).items.find(*item);
         chips.push_back(
             itemChip(step.label(step.after.setup->symbols.text(item->word)), isNew, item->removed));
         const ServerId writer = item->id.server;
@@ -171,9 +171,8 @@ void styleMessage(const AnyWorld& any, const MessageView& view, GraphMessage& me
     message.briefLabel = kind;
     message.label = kind + ": " + any.setup().label(view.fields.front().second);
     // A message without a value can still carry removals.
-    const auto& items = any.as<core::World>().cluster.find(view.id)->body.state->items;
-    const auto isRemoved = [](const core::Item& item) { return item.removed; };
-    if (!items.empty() && std::all_of(items.begin(), items.end(), isRemoved))
+    const auto items = any.as<core::World>().cluster.find(view.id)->body.state->items.byId();
+    if (!items.empty() && std::ranges::all_of(items, &core::Item::removed))
         message.label = kind + ": " + text::count(items.size(), "tombstone");
     if (textWidth(message.label.text, size::small, Weight::medium) > maxLabelWidth)
         message.label = isState ? "full " + kind : kind;

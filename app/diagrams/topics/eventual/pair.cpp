@@ -24,7 +24,7 @@ ItemList itemListOf(const core::World& world, const core::State& state) {
              splitAtCommas(world.setup->label(core::valueOf(world, state))))
             list[word] = false;
     }
-    for (const core::Item& item : state.items) {
+    for (const core::Item& item : state.items.toList()) {
         const std::string word = world.setup->label(world.setup->symbols.text(item.word));
         bool& isRemoved = list.try_emplace(word, true).first->second;
         isRemoved = isRemoved && item.removed;

@@ -33,7 +33,7 @@ std::vector<std::string> replicaLines(const core::World& world, ServerId id) {
     if (world.settings.type != core::Type::set) return {value.empty() ? "empty" : value};
     std::set<std::string> items;
     std::size_t tombstones = 0;
-    for (const core::Item& item : state.items) {
+    for (const core::Item& item : state.items.toList()) {
         if (item.removed) ++tombstones;
         if (!item.removed) items.insert(world.setup->label(world.setup->symbols.text(item.word)));
     }
