@@ -143,7 +143,13 @@ Symbol lostWriteOf(const World& world, ServerId server);
 std::string nameOf(const World& world, UpdateId update);
 
 void News::describe(auto& words) const {
-    const std::string value = valueOf(words.world, *state);
+    // Every message is described, so listing a large state would dominate a
+    // run.
+    constexpr std::size_t maxListedItems = 100;
+    const std::size_t items = state->items.size();
+    const std::string value = items > maxListedItems
+                                  ? std::to_string(items) + " items"
+                                  : valueOf(words.world, *state);
     words.add("value", value.empty() ? "none" : value);
     if (kind == Kind::update) words.add("hops", hops);
 }
