@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <queue>
 
 #include "diagrams/drawing/bounds.h"
 #include "diagrams/drawing/motion.h"
@@ -102,13 +103,28 @@ Point closestPointIn(const Rect& rect, Point point) {
     return {std::clamp(point.x, rect.x, rect.right()), std::clamp(point.y, rect.y, rect.bottom())};
 }
 
-// Where a line from `from` meets the silhouette of a mark at `place`.
-Point leaderEnd(const Shape& silhouette, Point place, Point from) {
-    if (const auto* circle = std::get_if<Circle>(&silhouette))
-        return place + circle->center + unit(from - place - circle->center) * circle->radius;
-    const Rect rect = moved(boundsOf(part({}, silhouette, {})), place);
-    return std::holds_alternative<Path>(silhouette) ? rect.center() : closestPointIn(rect, from);
-}
+// Draws the line from a callout to the silhouette of a mark at `place`.
+class LeaderTarget {
+public:
+    LeaderTarget(const Shape& silhouette, Point place)
+        : silhouette_(silhouette), place_(place), bounds_(boundsOf(part({}, silhouette, {}))) {}
+
+    std::pair<Point, Point> lineFrom(const Rect& callout) const {
+        const Point start = closestPointIn(callout, place_ + bounds_.center());
+        if (const auto* circle = std::get_if<Circle>(&silhouette_)) {
+            const Point direction = unit(start - place_ - circle->center);
+            return {start, place_ + circle->center + direction * circle->radius};
+        }
+        const Rect rect = moved(bounds_, place_);
+        return {start, std::holds_alternative<Path>(silhouette_) ? rect.center()
+                                                                 : closestPointIn(rect, start)};
+    }
+
+private:
+    Shape silhouette_;
+    Point place_;
+    Rect bounds_;
+};
 
 struct Obstacles {
     std::vector<Rect> solid;  // must stay visible
@@ -173,31 +189,38 @@ CalloutBox wrapCallout(const std::string& text, double width) {
 
 double stripTextWidth(double width) { return width - 4 * calloutMargin - calloutGrid; }
 
-CalloutBox placeCallout(CalloutBox box, const Rect& area, const Shape& silhouette, Point place,
+// Obstacles are slow to test, so places are tried in the order of their leader line's cost. Of
+// two equally good places, the first in reading order wins.
+CalloutBox placeCallout(CalloutBox box, const Rect& area, const LeaderTarget& target,
                         const Obstacles& obstacles) {
     constexpr double idealLeader = 22;
-    const Point center = place + boundsOf(part({}, silhouette, {})).center();
-    const auto rows = static_cast<int>(std::floor((area.height - box.rect.height) / calloutGrid));
-    const auto columns = static_cast<int>(std::floor((area.width - box.rect.width) / calloutGrid));
-    for (int row = 0; row <= rows; ++row) {
-        for (int column = 0; column <= columns; ++column) {
-            const Rect rect{area.x + column * calloutGrid, area.y + row * calloutGrid,
-                            box.rect.width, box.rect.height};
-            const Point start = closestPointIn(rect, center);
-            const Point end = leaderEnd(silhouette, place, start);
-            double cost = std::abs(distance(start, end) - idealLeader);
-            const auto covers = [&](const Rect& one) {
-                return overlap(one, grown(rect, calloutMargin));
-            };
-            if (cost >= box.cost ||
-                std::any_of(obstacles.solid.begin(), obstacles.solid.end(), covers))
-                continue;
-            cost += penaltyOf(rect, start, end, obstacles);
-            if (cost >= box.cost) continue;
-            box.rect = rect;
-            box.cost = cost;
-        }
+    const auto count = [](double room) {
+        return std::max(0, static_cast<int>(std::floor(room / calloutGrid)) + 1);
+    };
+    const int rows = count(area.height - box.rect.height);
+    const int columns = count(area.width - box.rect.width);
+    const auto rectAt = [&](int cell) {
+        return Rect{area.x + cell % columns * calloutGrid, area.y + cell / columns * calloutGrid,
+                    box.rect.width, box.rect.height};
+    };
+    using Candidate = std::pair<double, int>;  // a cost and a cell
+    std::vector<Candidate> candidates;
+    for (int cell = 0; cell < rows * columns; ++cell) {
+        const auto [start, end] = target.lineFrom(rectAt(cell));
+        candidates.emplace_back(std::abs(distance(start, end) - idealLeader), cell);
     }
+    Candidate best{box.cost, 0};
+    for (std::priority_queue queue(std::greater(), std::move(candidates));
+         !queue.empty() && queue.top() < best; queue.pop()) {
+        const auto [cost, cell] = queue.top();
+        const Rect rect = rectAt(cell);
+        const Rect padded = grown(rect, calloutMargin);
+        const auto covers = [&](const Rect& one) { return overlap(one, padded); };
+        if (std::ranges::any_of(obstacles.solid, covers)) continue;
+        const auto [start, end] = target.lineFrom(rect);
+        best = std::min(best, {cost + penaltyOf(rect, start, end, obstacles), cell});
+    }
+    if (best.first < box.cost) box = {std::move(box.lines), rectAt(best.second), best.first};
     return box;
 }
 
@@ -281,21 +304,20 @@ void addHighlight(Figure& figure, const std::string& item) {
 bool addCallout(Figure& figure, const Callout& callout, const Rect& area) {
     const Mark* target = findItem(figure, callout.item);
     // A note without an item goes as near to the top left corner as it can.
-    const Shape silhouette = target ? silhouetteOf(*target) : Circle();
-    const Point place = target ? placeAt(*target, figure.time) : area.corner();
+    const LeaderTarget leader =
+        target ? LeaderTarget(silhouetteOf(*target), placeAt(*target, figure.time))
+               : LeaderTarget(Circle(), area.corner());
     Obstacles obstacles = obstaclesIn(figure);
     obstacles.hasLeader = target != nullptr;
     CalloutBox best;
     for (const double width : {180.0, 130.0, 260.0, stripTextWidth(area.width)}) {
         CalloutBox box = placeCallout(wrapCallout(callout.text, width), grown(area, -calloutMargin),
-                                      silhouette, place, obstacles);
+                                      leader, obstacles);
         if (box.cost < best.cost) best = std::move(box);
     }
     if (best.lines.empty()) return false;
 
-    const Point start =
-        closestPointIn(best.rect, place + boundsOf(part({}, silhouette, {})).center());
-    const Point end = leaderEnd(silhouette, place, start);
+    const auto [start, end] = leader.lineFrom(best.rect);
     const auto notes = std::count_if(figure.marks.begin(), figure.marks.end(),
                                      [](const Mark& mark) { return mark.id.kind() == "remark"; });
     const ItemId id = target ? target->id : ItemId("remark", notes);
