@@ -163,13 +163,34 @@ void addGivenCell(Widgets& widgets, const Rect& rect, const GivenOption& option,
 
 constexpr double headerChoicePitch = 30;
 
+double widestLabel(const std::vector<HeaderChoice>& settings) {
+    constexpr double gap = 12;
+    double widest = 0;
+    for (const HeaderChoice& setting : settings)
+        widest = std::max(widest, textWidth(setting.label, size::small) + gap);
+    return widest;
+}
+
+double widestChoice(const std::vector<HeaderChoice>& settings) {
+    constexpr double frameAndChevron = 26;
+    double widest = 0;
+    for (const HeaderChoice& setting : settings) {
+        for (const auto& choice : setting.choices) {
+            widest = std::max(
+                widest, textWidth(choice.label, size::label, Weight::medium) + frameAndChevron);
+        }
+    }
+    return widest;
+}
+
 // Returns the rest of the area.
 Rect addHeaderChoices(Figure& figure, Widgets& widgets, const std::vector<HeaderChoice>& settings,
                       Rect area) {
-    constexpr double labelWidth = 116;
+    const double labelWidth = widestLabel(settings);
+    const double cellWidth =
+        std::min(std::max(160.0, widestChoice(settings)), area.width - labelWidth);
     for (const HeaderChoice& setting : settings) {
-        const Rect cell{area.x + labelWidth, area.y + 2, std::min(160.0, area.width - labelWidth),
-                        headerChoicePitch - 5};
+        const Rect cell{area.x + labelWidth, area.y + 2, cellWidth, headerChoicePitch - 5};
         Mark& mark =
             addMark(figure, {"setting-label", setting.name}, Role::decoration, Layer::nodes);
         addMuted(mark, "text", setting.label, {area.x + 2, cell.center().y}, Anchor::start);
@@ -191,7 +212,8 @@ Panel givenTablePanel(const GivenOptions& options, const std::vector<HeaderChoic
         table.columns.push_back({option.heading, width, 2 * width});
     }
     const Size least{
-        table.minimumSize().width + Widgets::cardPadding.width,
+        std::max(table.minimumSize().width, widestLabel(settings) + widestChoice(settings)) +
+            Widgets::cardPadding.width,
         Widgets::cardHeight(table.rows) + headerChoicePitch * static_cast<double>(settings.size())};
     const Size preferred{least.width + 30, 1.25 * least.height};
     const auto draw = [=, &world](Figure& figure, const Rect& area) {
