@@ -17,12 +17,26 @@
  * @property {{place: Point, time: number}[]} turns The waypoints between its ends.
  */
 /**
+ * @typedef {object} PartSource
+ * @property {string} markup
+ * @property {string} tag
+ * @property {string[]} fields Each attribute's ` name=` and its value, in turn.
+ * @property {string} content
+ * @property {string | undefined} key
+ */
+/**
+ * @typedef {object} MarkSource
+ * @property {string} shell The markup of its group, without the parts.
+ * @property {string[]} fields
+ * @property {string} id
+ * @property {PartSource[]} parts
+ */
+/**
  * @typedef {object} ShownMark
- * @property {SVGElement} template
+ * @property {MarkSource} source
  * @property {SVGElement} element
  * @property {Flight} flight A mark that stands still has a flight of no length.
- * @property {SVGElement[]} originals The template's parts.
- * @property {SVGElement[]} parts The copy of each of them.
+ * @property {SVGElement[]} parts The element of each of the source's parts.
  * @property {SVGElement[]} timedParts Its trails and timers.
  * @property {number} time The time that it was last drawn for.
  * @property {Point} place
@@ -44,14 +58,64 @@ const between = (from, to, share) => [mix(from[0], to[0], share), mix(from[1], t
 /** @param {Element} part */
 const isTimed = (part) => part.hasAttribute('data-t') || part.hasAttribute('data-c');
 
-/** @param {string | null} text */
+/** @param {string | null | undefined} text */
 const numbersIn = (text) => (text ?? '').split(' ').map(Number);
-/** @param {Element} element */
-function partsOf(element) {
+
+// Most frames change only a few attributes. Comparing the writer's markup as text is several times
+// faster than parsing it into elements first.
+const ELEMENT = /<(\w+)((?: [\w:-]+="[^"]*")*)(?:\/>|>(.*?)<\/\1>)/gs;
+const MARK = /^<g((?: [\w:-]+="[^"]*")*)>/;
+/** @type {Partial<Record<string, string>>} */
+const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: '\u00a0' };
+
+/** @param {string} text */
+const unescaped = (text) =>
+    text.replace(/&(\w+);/g, (all, /** @type {string} */ name) => ENTITIES[name] ?? all);
+
+/** @type {(source: {fields: string[]}, field: string) => string | undefined} */
+function valueOf({ fields }, field) {
+    for (let at = 0; at < fields.length; at += 2) if (fields[at] === field) return fields[at + 1];
+    return undefined;
+}
+
+/**
+ * An empty group stands for the part of `previous` that has the same key.
+ * @type {(markup: string, previous?: MarkSource) => MarkSource}
+ */
+export function readMark(markup, previous) {
+    const [opening = '', attributes = ''] = MARK.exec(markup) ?? [];
+    const fields = attributes.split('"');
+    const known = new Map(previous?.parts.map((part) => [part.key, part]));
+    /** @type {PartSource[]} */
     const parts = [];
-    for (let part = element.firstElementChild; part; part = part.nextElementSibling)
-        if (part instanceof SVGElement) parts.push(part);
-    return parts;
+    for (const match of markup.slice(opening.length).matchAll(ELEMENT)) {
+        const [tag = '', content = ''] = [match[1], match[3]];
+        const own = (match[2] ?? '').split('"');
+        const key = valueOf({ fields: own }, ' data-k=');
+        const isSame = tag === 'g' && content === '';
+        const part = isSame ? known.get(key) : { markup: match[0], tag, fields: own, content, key };
+        if (part) parts.push(part);
+    }
+    return { shell: `${opening}</g>`, fields, id: valueOf({ fields }, ' data-i=') ?? '', parts };
+}
+
+/**
+ * Returns a function that hands out the elements in turn. The writer has escaped all text.
+ * @type {(markup: string) => () => SVGElement}
+ */
+function createElements(markup) {
+    /** @type {Element | null} */
+    let next = null;
+    if (markup) {
+        const parser = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+        parser.innerHTML = markup;
+        next = parser.firstElementChild;
+    }
+    return () => {
+        const element = /** @type {SVGElement} */ (next);
+        next = element.nextElementSibling;
+        return element;
+    };
 }
 
 /** @type {(element: Element, name: string, value: string) => void} */
@@ -132,64 +196,75 @@ function draw(mark, time, slid) {
 }
 
 /**
- * Turns a copy of one part into a copy of another. Returns false if they are too different.
- * @type {(copy: SVGElement, from: SVGElement, to: SVGElement) => boolean}
+ * Turns the element of one part into that of another. Returns false if they are too different.
+ * @type {(element: SVGElement, from: PartSource, to: PartSource) => boolean}
  */
-function patch(copy, from, to) {
-    const names = to.getAttributeNames();
-    if (from.tagName !== to.tagName || from.getAttributeNames().join() !== names.join())
-        return false;
-    for (const name of names) setIfChanged(copy, name, to.getAttribute(name) ?? '');
-    if (from.textContent === to.textContent) return true;
-    if (copy.firstChild) copy.firstChild.nodeValue = to.textContent;
-    else copy.textContent = to.textContent;
+function patch(element, from, to) {
+    const isAlike =
+        from.tag === to.tag &&
+        from.fields.length === to.fields.length &&
+        to.fields.every((field, at) => at % 2 === 1 || field === from.fields[at]) &&
+        !(from.content + to.content).includes('<');
+    if (!isAlike) return false;
+    for (let at = 1; at < to.fields.length; at += 2) {
+        const [name = '', value = ''] = [to.fields[at - 1], to.fields[at]];
+        if (value !== from.fields[at]) element.setAttribute(name.slice(1, -1), unescaped(value));
+    }
+    if (from.content === to.content) return true;
+    if (element.firstChild) element.firstChild.nodeValue = unescaped(to.content);
+    else element.textContent = unescaped(to.content);
     return true;
 }
 
 /**
  * For each part, the index of its previous version, or -1. Most parts have not moved or changed.
- * @type {(parts: SVGElement[], earlier: SVGElement[]) => number[]}
+ * @type {(parts: PartSource[], earlier: PartSource[]) => number[]}
  */
 function earlierPlaces(parts, earlier) {
-    /** @type {Map<string | null, number>} */
+    /** @type {Map<string | undefined, number>} */
     const unused = new Map();
     earlier.forEach((part, at) => {
-        if (part !== parts[at]) unused.set(part.getAttribute('data-k'), at);
+        if (part !== parts[at]) unused.set(part.key, at);
     });
     return parts.map((part, index) => {
         if (part === earlier[index]) return index;
-        const key = part.getAttribute('data-k');
-        const at = unused.get(key) ?? -1;
-        unused.delete(key);
+        const at = unused.get(part.key) ?? -1;
+        unused.delete(part.key);
         return at;
     });
 }
 
 /**
- * Takes over the element of the mark's previous version and the parts that have not changed,
- * because styling and laying out new elements is most of the cost of a step. Changed parts are
- * also updated in place, unless a transition needs both versions.
- * @type {(template: SVGElement, time: number, was: ShownMark | undefined, slides: boolean) => ShownMark}
+ * The elements that the parts take over from the mark's previous version, because styling and
+ * laying out new elements is most of the cost of a step. Changed parts are also updated in place,
+ * unless a transition needs both versions.
+ * @type {(source: MarkSource, was: ShownMark | undefined, slides: boolean) => (SVGElement | undefined)[]}
  */
-function instantiate(template, time, was, slides) {
-    const element = was?.element ?? /** @type {SVGElement} */ (template.cloneNode());
-    for (const name of was ? ['data-f', 'data-p', 'data-o'] : []) {
-        const value = template.getAttribute(name);
-        if (value === null) element.removeAttribute(name);
-        else setIfChanged(element, name, value);
-    }
-    const originals = partsOf(template);
-    const places = earlierPlaces(originals, was?.originals ?? []);
-    const parts = originals.map((part, index) => {
+function reuseParts(source, was, slides) {
+    const places = earlierPlaces(source.parts, was?.source.parts ?? []);
+    return source.parts.map((part, index) => {
         const at = places[index] ?? -1;
-        const [old, copy] = [was?.originals[at], was?.parts[at]];
-        const isReused =
-            old &&
-            copy &&
-            (old === part || old.isEqualNode(part) || (!slides && patch(copy, old, part)));
-        return isReused ? copy : /** @type {SVGElement} */ (part.cloneNode(true));
+        const [old, element] = [was?.source.parts[at], was?.parts[at]];
+        if (!old || !element) return undefined;
+        const isReused = old.markup === part.markup || (!slides && patch(element, old, part));
+        return isReused ? element : undefined;
     });
-    const numbers = numbersIn(element.getAttribute('data-f') ?? element.getAttribute('data-p'));
+}
+
+/** @type {(was: ShownMark, source: MarkSource) => SVGElement} */
+function reuseGroup({ element, source: earlier }, source) {
+    for (const field of [' data-f=', ' data-p=', ' data-o=']) {
+        const value = valueOf(source, field);
+        if (value === valueOf(earlier, field)) continue;
+        if (value === undefined) element.removeAttribute(field.slice(1, -1));
+        else element.setAttribute(field.slice(1, -1), unescaped(value));
+    }
+    return element;
+}
+
+/** @type {(source: MarkSource, time: number, element: SVGElement, parts: SVGElement[]) => ShownMark} */
+function instantiate(source, time, element, parts) {
+    const numbers = numbersIn(valueOf(source, ' data-f=') ?? valueOf(source, ' data-p='));
     const [x = 0, y = 0, toX = x, toY = y, sent = 0, due = 0, ...rest] = numbers;
     /** @type {Flight} */
     const flight = { from: [x, y], to: [toX, toY], sent, due, turns: [] };
@@ -198,16 +273,51 @@ function instantiate(template, time, was, slides) {
         flight.turns.push({ place: [turnX, turnY], time: turnTime });
     }
     return {
-        template,
+        source,
         element,
         flight,
-        originals,
         parts,
-        timedParts: parts.filter(isTimed),
+        timedParts: parts.filter((_, at) => / data-[tc]="/.test(source.parts[at]?.markup ?? '')),
         time: NaN,
         place: placeAt(flight, time),
         slidesFrom: null,
     };
+}
+
+/**
+ * The marks that follow `before`, by id and in painting order. Their new elements are not yet in place.
+ * @type {(sources: MarkSource[], before: Map<string, ShownMark>, time: number, slides: boolean) => Map<string, ShownMark>}
+ */
+function nextMarks(sources, before, time, slides) {
+    /** @type {Map<string, {source: MarkSource, reused: (SVGElement | undefined)[] | null}>} */
+    const plans = new Map();
+    let missing = '';
+    for (const source of sources) {
+        let id = source.id;
+        while (plans.has(id)) id += '+';
+        const was = before.get(id);
+        const isSame = was?.source === source;
+        const reused = isSame ? null : reuseParts(source, was, slides && !isCallout(id));
+        plans.set(id, { source, reused });
+        if (!was) missing += source.shell;
+        reused?.forEach((element, at) => {
+            if (!element) missing += source.parts[at]?.markup ?? '';
+        });
+    }
+    const create = createElements(missing);
+    /** @type {Map<string, ShownMark>} */
+    const marks = new Map();
+    for (const [id, { source, reused }] of plans) {
+        const was = before.get(id);
+        if (reused) {
+            const group = was ? reuseGroup(was, source) : create();
+            const parts = reused.map((element) => element ?? create());
+            marks.set(id, instantiate(source, time, group, parts));
+        } else if (was) {
+            marks.set(id, was);
+        }
+    }
+    return marks;
 }
 
 /**
@@ -262,8 +372,8 @@ function fade(element, appears) {
 }
 
 /** @param {ShownMark} mark */
-const jumps = ({ template, flight }) =>
-    template.hasAttribute('data-f') && flight.sent === flight.due;
+const jumps = ({ source, flight }) =>
+    flight.sent === flight.due && valueOf(source, ' data-f=') !== undefined;
 
 /** @param {string} id */
 const isCallout = (id) => id === 'cue' || id.startsWith('cue/');
@@ -321,7 +431,8 @@ class Transition {
  * @type {(id: string, before: Map<string, ShownMark>, after: Map<string, ShownMark>) => boolean}
  */
 function changesSides(id, before, after) {
-    const owner = after.get(id)?.element.getAttribute('data-o') ?? '';
+    const source = after.get(id)?.source;
+    const owner = (source && valueOf(source, ' data-o=')) ?? '';
     const [was, now] = [before, after].map((marks) => {
         const [label, item] = [marks.get(id)?.place, marks.get(owner)?.place];
         return label && item && { x: label[0] - item[0], y: label[1] - item[1] };
@@ -344,10 +455,10 @@ export class FigurePlayer {
     }
 
     /**
-     * A mark with the same template as before is left as it is.
-     * @type {(templates: SVGElement[], time: number, animates: boolean) => void}
+     * A mark with the same source as before is left as it is.
+     * @type {(sources: MarkSource[], time: number, animates: boolean) => void}
      */
-    show(templates, time, animates) {
+    show(sources, time, animates) {
         this.#endTransition();
         // In fast playback, marks would stay half faded, so after a few steps each is shown at once.
         this.#rapidSteps =
@@ -355,17 +466,7 @@ export class FigurePlayer {
         this.#shownAt = performance.now();
         const transition = animates && this.#rapidSteps <= 4 ? new Transition() : null;
         const before = this.#marks;
-        this.#marks = new Map();
-        for (const template of templates) {
-            let id = template.getAttribute('data-i') ?? '';
-            while (this.#marks.has(id)) id += '+';
-            const was = before.get(id);
-            const slides = !!transition && !isCallout(id);
-            this.#marks.set(
-                id,
-                was?.template === template ? was : instantiate(template, time, was, slides),
-            );
-        }
+        this.#marks = nextMarks(sources, before, time, !!transition);
         for (const [id, mark] of this.#marks) {
             const was = before.get(id);
             if (was === mark) continue;
@@ -388,7 +489,7 @@ export class FigurePlayer {
                     transition.duration = transition.changeDuration = JUMP_MS;
                 transition.morph(
                     removed,
-                    mark.parts.filter((part) => !part.parentNode),
+                    mark.parts.filter((part) => part.parentNode !== mark.element),
                 );
             }
             for (const part of removed) if (!transition?.ghosts.has(part)) part.remove();

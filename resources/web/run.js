@@ -8,7 +8,8 @@
 
     const get = (id) => document.getElementById(id);
     const run = JSON.parse(get('run').textContent);
-    const marks = [...get('marks').content.querySelectorAll('svg > g')];
+    const groups = get('marks').content.querySelectorAll('svg > g');
+    const marks = []; // read when they are first shown
     const picture = get('picture');
     const stops = run.moments.flatMap((moment, i) => (moment.title === undefined ? [] : [i]));
     const still = matchMedia('(prefers-reduced-motion: reduce)');
@@ -28,7 +29,8 @@
             return Array.from({ length: last - first + 1 }, (_, i) => first + i);
         });
 
-    const marksOf = (moment) => numbersOf(moment).map((number) => marks[number]);
+    const marksOf = (moment) =>
+        numbersOf(moment).map((number) => (marks[number] ??= readMark(groups[number].outerHTML)));
 
     function enter(index, slides, start = performance.now()) {
         const moment = run.moments[index];

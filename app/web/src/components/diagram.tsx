@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import type { ComponentChildren, Ref } from 'preact';
 import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { FigurePlayer } from '../../../../resources/web/figure_player.js';
+import { FigurePlayer, type MarkSource, readMark } from '../../../../resources/web/figure_player.js';
 import { useOverlay } from '../history';
 import type { DiagramUpdate, Figure, Item, Panel } from '../protocol';
 import { type DiagramListener, prefersStill, useStore } from '../store';
@@ -12,25 +12,12 @@ import { Dialog, MenuEntry } from './dialog';
 import { IconButton } from './icon';
 import { NoticeRows } from './notice';
 
-/** The markup comes from the engine's SVG writer, which escapes all text. */
-function parseMarks(markup: string[]): SVGElement[] {
-    const parser = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-    parser.innerHTML = markup.join('');
-    return [...parser.children].filter((mark) => mark instanceof SVGElement);
-}
+const readMarks = (markup: string[]) => markup.map((mark) => readMark(mark));
 
-/** In a changed mark, an empty group stands for the previous version's part with the same key. */
-export function updateMarks(previous: SVGElement[], marks: Figure['marks']): SVGElement[] {
-    const fresh = parseMarks(marks.flat().filter((mark) => typeof mark === 'string')).reverse();
+export function updateMarks(previous: MarkSource[], marks: Figure['marks']): MarkSource[] {
     return marks.flatMap((mark) => {
-        const element = typeof mark === 'number' ? previous[mark] : fresh.pop();
-        if (typeof mark !== 'object' || !element) return element ?? [];
-        const parts = new Map<string | null, Element>();
-        for (let part = previous[mark[0]]?.firstElementChild; part; part = part.nextElementSibling)
-            parts.set(part.getAttribute('data-k'), part);
-        for (const group of element.querySelectorAll('g'))
-            group.replaceWith(parts.get(group.getAttribute('data-k')) ?? '');
-        return element;
+        if (typeof mark === 'number') return previous[mark] ?? [];
+        return typeof mark === 'string' ? readMark(mark) : readMark(mark[1], previous[mark[0]]);
     });
 }
 
@@ -39,7 +26,7 @@ export function useMarks(marks: string[], time = 0) {
     const ref = useRef<SVGSVGElement>(null);
     useLayoutEffect(() => {
         ref.current?.replaceChildren();
-        if (ref.current) new FigurePlayer(ref.current).show(parseMarks(marks), time, false);
+        if (ref.current) new FigurePlayer(ref.current).show(readMarks(marks), time, false);
     }, [marks, time]);
     return ref;
 }
@@ -56,7 +43,7 @@ function connect(
 ): DiagramListener {
     const player = new FigurePlayer(picture);
     const ringPlayer = new FigurePlayer(overlay);
-    let templates: SVGElement[] = [];
+    let marks: MarkSource[] = [];
     let shownTime = 0;
     return {
         picture,
@@ -64,9 +51,9 @@ function connect(
             onUpdate?.(update);
             const { time, figure, rings } = update;
             if (figure ?? !prefersStill.matches) shownTime = time;
-            if (rings) ringPlayer.show(parseMarks(rings), shownTime, false);
+            if (rings) ringPlayer.show(readMarks(rings), shownTime, false);
             if (!figure) return;
-            templates = updateMarks(templates, figure.marks);
+            marks = updateMarks(marks, figure.marks);
             const viewBox = `0 0 ${figure.width} ${figure.height}`;
             const animates =
                 figure.slides &&
@@ -77,7 +64,7 @@ function connect(
             const label = figure.description || 'Diagram';
             if (picture.getAttribute('aria-label') !== label)
                 picture.setAttribute('aria-label', label);
-            player.show(templates, time, animates);
+            player.show(marks, time, animates);
         },
         paint(now) {
             ringPlayer.paint(shownTime, now);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The comparison on screen: its latest view and pictures, its animation, and its link.
+import type { MarkSource } from '../../../../../resources/web/figure_player.js';
 import { updateMarks } from '../../components/diagram';
 import { entryLink, entryState, replaceEntry } from '../../history';
 import type { Command, CompareUpdate, Figure } from '../../protocol';
@@ -18,7 +19,7 @@ export interface SessionProps {
 export class CompareSession {
     view: Required<CompareUpdate>;
     /** By slot. */
-    readonly pictures = new Map<number, { figure: Figure; marks: SVGElement[]; time: number }>();
+    readonly pictures = new Map<number, { figure: Figure; marks: MarkSource[]; time: number }>();
     onChange: () => void = () => undefined;
     onExit: () => void = () => undefined;
     private readonly workers: SweepWorkers;
