@@ -19,7 +19,7 @@ async function goToNextTask(leavesTask: boolean) {
         for (let frame = 0; frame < 2; ++frame) await new Promise(requestAnimationFrame);
         await document.fonts.ready;
         if (!find('.lesson')) return false;
-        if (find('[data-controls]:not(:disabled)') && !find('[data-watching]')) return true;
+        if (find('.task-controls:not(:disabled)') && !find('[data-watching]')) return true;
         find('.lesson-footer .primary')?.click();
     }
 }
@@ -34,9 +34,9 @@ function measureTask() {
     };
     const parts = [
         ...all('.task > .prose, .task input.large'),
-        ...all('[data-controls] > .choice'),
+        ...all('.task-controls > .choice'),
         ...all('.decision').slice(0, 1),
-        ...all('[data-controls] :is(button, .setting-head)'),
+        ...all('.task-controls :is(button, .setting-head)'),
     ];
     return {
         hidden: parts.filter(isHidden).map((part) => part.textContent),

@@ -8,7 +8,7 @@ const SINGLE_CLICK_CONTROLS = `[type=submit], .compare-button, .figure-save,
     :is(dialog, .page, .figure-footer) button:not([aria-label], [aria-pressed], [aria-expanded])`;
 const ACTION_AREAS = 'main.sandbox, .first-scenario, .lesson .stage, .what-if-panel';
 /** A keyboard user keeps their place among a goal's controls. */
-const POINTER_AREAS = `${ACTION_AREAS}, .sandbox-bar, [aria-label=Goal] [data-controls]`;
+const POINTER_AREAS = `${ACTION_AREAS}, .sandbox-bar, [aria-label=Goal] .task-controls`;
 
 const closest = (target: EventTarget | null, selector: string) =>
     target instanceof Element ? target.closest(selector) : null;

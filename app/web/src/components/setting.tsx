@@ -149,6 +149,7 @@ export function SettingEditor({ setting }: { setting: Setting }) {
                         {handles.length > 1 && (handle === 0 ? 'Min' : 'Max')}
                         <input
                             type="range"
+                            class="setting-slider"
                             aria-label={`${label} (${handles.length === 1 ? 'slider' : handle === 0 ? 'minimum' : 'maximum'})`}
                             aria-valuetext={value}
                             min={0}

@@ -90,10 +90,9 @@ export function QuestionCard({ question }: { question: Question }) {
             {question.instruction && <p class="muted small">{question.instruction}</p>}
             <fieldset
                 ref={controls}
-                data-controls
                 aria-labelledby="question"
                 disabled={isLocked}
-                class={kind === 'click' ? 'row targets' : 'choices'}
+                class={`task-controls ${kind === 'click' ? 'row targets' : 'choices'}`}
                 data-brief={areManyAndBrief(choices) || undefined}
             >
                 {kind === 'number' && (
@@ -137,6 +136,7 @@ export function QuestionCard({ question }: { question: Question }) {
                         <input
                             type="radio"
                             name="none"
+                            class="no-choice"
                             checked={question.none.isChosen}
                             disabled={!question.none.isEnabled}
                             onChange={() => {
@@ -289,7 +289,7 @@ export function GoalCard({ goal }: { goal: Goal }) {
     return (
         <section class="task" aria-label="Goal">
             <RichText nodes={goal.text} className="question" />
-            <div data-controls class="stack">
+            <div class="task-controls stack">
                 <div class="row">
                     {goal.tools.map(({ index, label }) => (
                         <button

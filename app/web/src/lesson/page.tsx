@@ -125,7 +125,7 @@ function Reading({ page, skill, note }: PageProps) {
 function paneWithMore(): Element | null {
     const pane = document.querySelector('.reading');
     const content =
-        pane?.querySelectorAll('.prose, .choices, .condition, form .links, [data-controls]') ?? [];
+        pane?.querySelectorAll('.prose, .choices, .condition, form .links, .task-controls') ?? [];
     const fold = (pane?.getBoundingClientRect().bottom ?? 0) + 4;
     return [...content].some((part) => part.getBoundingClientRect().bottom > fold) ? pane : null;
 }

@@ -21,7 +21,7 @@ function fitTask(lesson: HTMLElement): boolean {
     resetFit(lesson);
     const pane = lesson.querySelector('.reading');
     const task = lesson.querySelector('.task');
-    const controls = lesson.querySelector('[data-controls]');
+    const controls = lesson.querySelector('.task-controls');
     if (!uprightPhone.matches || !pane || !task || !controls) return false;
     const text = pane.querySelector(':scope > .prose:not(:empty)');
     const heightOf = (selector: string) =>
@@ -62,7 +62,7 @@ export function useTaskFit(page: Page) {
         if (!lesson || !hasTask || showsOnlyText) return;
         let isTouched = false;
         const fit = () => {
-            if (isTouched || lesson.querySelector('[data-controls]:disabled')) return;
+            if (isTouched || lesson.querySelector('.task-controls:disabled')) return;
             if (fitTask(lesson) && lead.visit !== visit) setLead({ visit, isRead: false });
         };
         fit();
