@@ -210,7 +210,7 @@ CalloutBox placeCallout(CalloutBox box, const Rect& area, const LeaderTarget& ta
         candidates.emplace_back(std::abs(distance(start, end) - idealLeader), cell);
     }
     Candidate best{box.cost, 0};
-    for (std::priority_queue queue(std::greater(), std::move(candidates));
+    for (std::priority_queue queue(std::greater{}, std::move(candidates));
          !queue.empty() && queue.top() < best; queue.pop()) {
         const auto [cost, cell] = queue.top();
         const Rect rect = rectAt(cell);
