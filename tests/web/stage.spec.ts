@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sandbox as a first visit shows it: the diagram with its callout, and one row of controls.
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { chooseFrom } from './support/commands';
 import { item, linkTo, narration, pointOf, position, server } from './support/diagram';
@@ -235,6 +235,19 @@ test('a chart shows nothing that happens after the current step', async ({ page 
     const drawn = (await overshootsAt(0)).filter((mark) => mark.width > 0 || mark.overshoot > 0.05);
     expect(drawn).toEqual([]);
     await expect(page.locator('.chart svg').getByText(/open/i)).toHaveCount(0);
+});
+
+// With such a selector anywhere on the page, Chromium restyles the diagram or its ancestors
+// whenever a message appears in it.
+test('no style rule matches arbitrary siblings or descendants', () => {
+    const folder = `${root}/app/web/src`;
+    const selectors = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+        .filter((path) => path.endsWith('.css'))
+        .flatMap((path) => readFileSync(`${folder}/${path}`, 'utf8').split('\n'))
+        .filter((line) => /[{,]$/.test(line));
+    const slow = /[+~] \*|:has\([^)]*\[|:has\(([>+~] )?(\*|:(?!where))/;
+    expect(selectors.filter((selector) => selector.includes(':has(')).length).toBeGreaterThan(0);
+    expect(selectors.filter((selector) => slow.test(selector))).toEqual([]);
 });
 
 test.describe('in motion', () => {

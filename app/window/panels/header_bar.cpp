@@ -100,6 +100,12 @@ void HeaderBar::applyLook() {
     refresh();
 }
 
+// Compare's widgets change their text by themselves, and the gap must leave room for it.
+bool HeaderBar::event(QEvent* event) {
+    if (event->type() == QEvent::LayoutRequest) centerModeSwitch();
+    return QWidget::event(event);
+}
+
 void HeaderBar::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     fit();
@@ -146,11 +152,12 @@ void HeaderBar::fit() {
 void HeaderBar::centerModeSwitch() {
     if (modeSwitch_->isHidden()) return;
     int before = layout()->contentsMargins().left() + layout()->spacing();
-    for (int i = 0; i < layout()->indexOf(modeSwitch_); ++i) {
+    for (int i = 0; i < layout()->indexOf(gap_); ++i) {
         if (const QLayoutItem* item = layout()->itemAt(i); !item->isEmpty())
             before += item->sizeHint().width() + layout()->spacing();
     }
-    const int spare = width() - layout()->sizeHint().width() - look_.pixels(140);
+    const int oldGap = gap_->isHidden() ? 0 : gap_->maximumWidth() + layout()->spacing();
+    const int spare = width() - layout()->sizeHint().width() + oldGap - look_.pixels(140);
     const int gap = std::min(spare, (width() - modeSwitch_->sizeHint().width()) / 2 - before);
     gap_->setFixedWidth(std::max(0, gap));
     gap_->setVisible(gap > 0);
