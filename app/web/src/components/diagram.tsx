@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import type { ComponentChildren, Ref } from 'preact';
 import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { FigurePlayer, type MarkSource, readMark } from '../../../../resources/web/figure_player.js';
+import {
+    FigurePlayer,
+    type MarkSource,
+    readMark,
+} from '../../../../resources/web/figure_player.js';
 import { useOverlay } from '../history';
 import type { DiagramUpdate, Figure, Item, Panel } from '../protocol';
 import { type DiagramListener, prefersStill, useStore } from '../store';
