@@ -107,9 +107,9 @@ function createElements(markup) {
     /** @type {Element | null} */
     let next = null;
     if (markup) {
-        const parser = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-        parser.innerHTML = markup;
-        next = parser.firstElementChild;
+        const parser = document.createElement('div');
+        parser.innerHTML = `<svg>${markup}</svg>`;
+        next = parser.querySelector('svg > *');
     }
     return () => {
         const element = /** @type {SVGElement} */ (next);

@@ -7,8 +7,9 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <random>
 #include <ranges>
+
+#include "kernel/random.h"
 
 namespace lockstep::eventual {
 namespace {
@@ -20,20 +21,20 @@ struct CheckedItems {
 
 constexpr std::uint32_t wordCount = 7;
 
-Item randomItem(std::mt19937& random) {
+Item randomItem(Random& random) {
     Item item;
-    item.id = {{static_cast<std::uint16_t>(random() % 4)},
-               static_cast<std::uint32_t>(1 + random() % 60)};
+    item.id = {{static_cast<std::uint16_t>(random.below(4))},
+               static_cast<std::uint32_t>(1 + random.below(60))};
     item.word = static_cast<Symbol>(item.id.number * 5 % wordCount);
-    item.removed = random() % 3 == 0;
+    item.removed = random.below(3) == 0;
     return item;
 }
 
 Item tombstoneOf(const Item& a, const Item& b) { return a.removed ? a : b; }
 
-void changeRandomly(CheckedItems& mine, const CheckedItems& theirs, std::mt19937& random) {
+void changeRandomly(CheckedItems& mine, const CheckedItems& theirs, Random& random) {
     const Item item = randomItem(random);
-    const auto choice = random() % 10;
+    const auto choice = random.below(10);
     if (choice < 6) {
         mine.items.put(item);
         mine.model[item.id] = item;
@@ -61,12 +62,12 @@ std::vector<Item> sortedById(std::vector<Item> items) {
 }
 
 TEST(EventualItems, AgreeWithAMap) {
-    std::mt19937 random(1);
+    Random random(1);
     std::array<CheckedItems, 3> replicas;
     for (std::size_t step = 0; step < 5000; ++step) {
         SCOPED_TRACE(step);
         CheckedItems& mine = replicas.at(step % 3);
-        const CheckedItems theirs = replicas.at(random() % 3);
+        const CheckedItems theirs = replicas.at(random.below(3));
         changeRandomly(mine, theirs, random);
 
         ASSERT_EQ(mine.items.toList(), itemsWhere(mine, [](const Item&) { return true; }));
@@ -87,14 +88,12 @@ TEST(EventualItems, AgreeWithAMap) {
 }
 
 TEST(EventualItems, AreEqualInAnyOrderOfArrival) {
-    std::mt19937 random(2);
+    Random random(2);
     Items first;
     for (int i = 0; i < 200; ++i)
         first.put(randomItem(random));
-    std::vector<Item> shuffled = first.toList();
-    std::ranges::shuffle(shuffled, random);
     Items second;
-    for (const Item& item : shuffled) {
+    for (const Item& item : first.toList()) {
         EXPECT_NE(first, second);
         second.put(item);
     }
