@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "eventual/world.h"
+#include "kernel/protocol/state_digest.h"
 #include "support/random_walk.h"
 
 namespace lockstep::eventual {
@@ -61,6 +62,31 @@ TEST(EventualMerge, IsCommutativeAssociativeAndIdempotent) {
             }
         }
     }
+}
+
+// Saved runs end with a digest of the world, in which the items are a list sorted by id.
+TEST(EventualMerge, StatesKeepTheDigestsOfSavedRuns) {
+    struct SavedState {
+        UpdateSet seen;
+        std::vector<Count> counts;
+        Write write;
+        std::vector<Item> items;
+    };
+    Symbols symbols;
+    const Symbol milk = symbols.intern("milk");
+    const Symbol eggs = symbols.intern("eggs");
+    const StateDigest digest(symbols);
+    State state;
+    SavedState saved;
+    for (const Item& item : {Item{.id = {{0}, 1}, .word = eggs, .beside = {}},
+                             Item{.id = {{0}, 2}, .word = milk, .beside = {{0}, 1}},
+                             Item{.id = {{1}, 1}, .word = milk, .removed = true, .beside = {}}}) {
+        EXPECT_EQ(digest.of(state), digest.of(saved));
+        state.items.put(item);
+        saved.items.push_back(item);
+    }
+    EXPECT_EQ(digest.of(state), digest.of(saved));
+    EXPECT_NE(digest.of(state), digest.of(State()));
 }
 
 TEST(EventualMerge, UnitesSetsOfUpdatesThatHaveGaps) {
