@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "window/panels/header_bar.h"
 
+#include <QEvent>
 #include <QFileInfo>
 #include <QMenu>
 #include <QPainter>
