@@ -145,7 +145,8 @@ void Learner::carryOut(const QString& line) {
     window::TaskBar& bar = workspace().taskBar();
     if (line == u"settle"_s) return press(bar.button(u"Let all messages arrive"_s));
     if (line == u"go 0"_s) return press(bar.button(u"Go to start"_s));
-    if (line.startsWith(u"run "_s) || line.startsWith(u"step "_s)) {
+    if (line.startsWith(u"run "_s) || line.startsWith(u"step "_s) ||
+        line.startsWith(u"expect "_s)) {
         EXPECT_FALSE(window::runLine(session(), line).failed);
         return;
     }
