@@ -61,8 +61,8 @@ const isTimed = (part) => part.hasAttribute('data-t') || part.hasAttribute('data
 /** @param {string | null | undefined} text */
 const numbersIn = (text) => (text ?? '').split(' ').map(Number);
 
-// Most frames change only a few attributes. Comparing the writer's markup as text is several times
-// faster than parsing it into elements first.
+// Most frames change only a few attributes, so the writer's markup is compared as text, and only
+// new parts become elements.
 const ELEMENT = /<(\w+)((?: [\w:-]+="[^"]*")*)(?:\/>|>(.*?)<\/\1>)/gs;
 const MARK = /^<g((?: [\w:-]+="[^"]*")*)>/;
 /** @type {Partial<Record<string, string>>} */
@@ -277,7 +277,7 @@ function instantiate(source, time, element, parts) {
         element,
         flight,
         parts,
-        timedParts: parts.filter((_, at) => / data-[tc]="/.test(source.parts[at]?.markup ?? '')),
+        timedParts: parts.filter(isTimed),
         time: NaN,
         place: placeAt(flight, time),
         slidesFrom: null,
