@@ -172,13 +172,10 @@ double widestLabel(const std::vector<HeaderChoice>& settings) {
 }
 
 double widestChoice(const std::vector<HeaderChoice>& settings) {
-    constexpr double frameAndChevron = 26;
     double widest = 0;
     for (const HeaderChoice& setting : settings) {
-        for (const auto& choice : setting.choices) {
-            widest = std::max(
-                widest, textWidth(choice.label, size::label, Weight::medium) + frameAndChevron);
-        }
+        for (const auto& choice : setting.choices)
+            widest = std::max(widest, Widgets::dropDownWidth(choice.label));
     }
     return widest;
 }

@@ -11,6 +11,7 @@ namespace {
 
 constexpr double stepButtonWidth = 21;
 constexpr double chevronWidth = 12;
+constexpr double dropDownPadding = 6;
 constexpr std::int64_t offeredNumbers = 10;
 
 Ink widgetTextInk(const Widget& widget) { return widget.ink ? widget.ink : Ink::text; }
@@ -142,7 +143,7 @@ Control& Widgets::dropDown(const Widget& widget, const std::string& value,
         if (choice.value == value) label = choice.label;
     Mark& mark = addFrame(widget, label);
     const bool isFramed = widget.frame != Widget::Frame::none;
-    const double half = widget.rect.width / 2 - (isFramed ? 6 : 0);
+    const double half = widget.rect.width / 2 - (isFramed ? dropDownPadding : 0);
     const double width =
         addWidgetText(mark, label, {isFramed ? -half : -chevronWidth / 2, 0},
                       2 * half - chevronWidth, isFramed ? size::label : size::small, Weight::medium,
@@ -161,6 +162,12 @@ Control& Widgets::dropDown(const Widget& widget, const std::string& value,
         return showForm(std::move(menu));
     };
     return addControl(widget.id, "Click to choose.", Cursor::hand, respond);
+}
+
+double Widgets::dropDownWidth(const std::string& label) {
+    constexpr double slack = 2;  // so that rounding cannot shorten the label
+    return textWidth(label, size::label, Weight::medium) + 2 * dropDownPadding + chevronWidth +
+           slack;
 }
 
 double Widgets::stepperWidth(const std::string& label) {

@@ -59,6 +59,8 @@ public:
     Control& textCell(const Widget& widget, TextInput input);
     Control& dropDown(const Widget& widget, const std::string& value,
                       std::vector<FormField::Choice> choices, TextEdit set);
+    // The width that a framed drop-down needs to show `label` in full.
+    static double dropDownWidth(const std::string& label);
     // "− term 3 +". The ids of its buttons are the children "less" and "more".
     Control& stepper(const Widget& widget, const std::string& label, NumberInput input);
     // Labeled with the widget's name. A dashed one adds something, and has a plus sign.
