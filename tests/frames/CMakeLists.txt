@@ -16,8 +16,8 @@ target_link_libraries(tell_stories PRIVATE lockstep_frame_audit)
 
 lockstep_test(test_frames audit_test.cpp beats_test.cpp geometry_test.cpp planted_faults_test.cpp
   answer_pictures_test.cpp repeated_text_test.cpp reported_words_test.cpp slide_checks_test.cpp
-  design_story_test.cpp phone_test.cpp stage_checks_test.cpp stories_test.cpp
-  ../practice/wrong_rule_check.cpp
+  callout_tail_test.cpp design_story_test.cpp phone_test.cpp stage_checks_test.cpp
+  stories_test.cpp ../practice/wrong_rule_check.cpp
   LIBS lockstep_frame_audit)
 lockstep_test(test_rule_pairs rule_pairs_test.cpp ../diagrams/sandbox_walk.cpp
   LIBS lockstep_frame_audit lockstep_lab)

@@ -224,19 +224,32 @@ std::pair<Point, Point> tailOf(const Rect& card, const Rect& target) {
     return {start, isSquare && contains(target, round) ? round : edge};
 }
 
-void addTail(Mark& mark, const Rect& card, const Rect& target, Ink ink) {
+// A tail as it is drawn. A long one is a line, and a very short one is left out.
+struct TailShape {
+    Point base;
+    Point end;
+    Point along = {};  // from the middle of a wedge's base to its corner
+};
+
+TailShape shapeOfTail(const Rect& card, const Rect& target) {
     constexpr double halfBase = 7;
     constexpr double longestWedge = 110;
     auto [start, end] = tailOf(card, target);
-    if (distance(start, end) < halfBase) return;
+    if (distance(start, end) < halfBase) return {start, start};
     end = end + unit(start - end) * 4;
-    if (distance(start, end) > longestWedge)
-        return void(mark.add("tail", segment(start, end), stroked(ink, 1.5)));
-    const bool isBeside = std::abs(end.x - start.x) > std::abs(end.y - start.y);
-    const Rect straight = grown(card, -(halfBase + 10));
-    const Point base = isBeside ? Point{start.x, nearestIn(straight, start).y}
-                                : Point{nearestIn(straight, start).x, start.y};
-    const Point along = isBeside ? Point{0, halfBase} : Point{halfBase, 0};
+    if (distance(start, end) > longestWedge) return {start, end};
+    // The base stays off the card's rounded corners.
+    const Point straight = nearestIn(grown(card, -(halfBase + 10)), start);
+    if (std::abs(end.x - start.x) > std::abs(end.y - start.y))
+        return {{start.x, straight.y}, end, {0, halfBase}};
+    return {{straight.x, start.y}, end, {halfBase, 0}};
+}
+
+void addTail(Mark& mark, const TailShape& tail, Ink ink) {
+    const auto [base, end, along] = tail;
+    if (base == end) return;
+    if (along == Point{}) return void(mark.add("tail", segment(base, end), stroked(ink, 1.5)));
+    const bool isBeside = along.x == 0;
     const Point inward = unit(isBeside ? Point{base.x - end.x, 0} : Point{0, base.y - end.y}) * 2;
     mark.add(
         "tail-fill",
@@ -262,14 +275,19 @@ double gapBetween(const Rect& one, const Rect& other) {
     return distance(near, nearestIn(other, near));
 }
 
-double crossingCost(const Coverage& taken, Point start, Point end) {
-    constexpr double clearance = 12;  // from the subject itself
+double crossingCost(const Coverage& taken, const TailShape& tail) {
+    constexpr double clearance = 8;  // from the subject itself
     constexpr double share = 0.008;
-    const double length = distance(start, end) - clearance;
-    const Point along = unit(end - start);
+    const double length = distance(tail.base, tail.end);
+    const auto costAt = [&](Point point) { return taken.costOf(around(point, {0, 0})); };
     double cost = 0;
-    for (int i = 0; i * Coverage::cellSize < length && cost * share < farCost / 2; ++i)
-        cost += taken.costOf(around(start + along * (i * Coverage::cellSize), {0, 0}));
+    for (int i = 0; i * Coverage::cellSize < length - clearance && cost * share < farCost / 2;
+         ++i) {
+        const double done = i * Coverage::cellSize / length;
+        const Point middle = between(tail.base, tail.end, done);
+        const Point side = tail.along * (1 - done);
+        cost += std::max({costAt(middle - side), costAt(middle), costAt(middle + side)});
+    }
     return std::min(cost * share, farCost / 2);
 }
 
@@ -339,7 +357,7 @@ private:
         cost += std::abs(distance(start, end) - idealGap) +
                 (gapBetween(rect, reach_) > farGap ? farCost : 0) +
                 distance(rect.center(), target_.center()) / centerDistancePerCost;
-        if (cost < lowest_) cost += crossingCost(*taken_, start, end);
+        if (cost < lowest_) cost += crossingCost(*taken_, shapeOfTail(rect, target_));
         if (cost >= lowest_) return;
         lowest_ = cost;
         best_ = rect;
@@ -402,7 +420,7 @@ void addCueCard(Figure& figure, const CueCard& card, const Rect& place, drawing:
         const bool isFar =
             hasCueBelow(figure.size) && place.y - target.bottom() > 2 * cardLinkHeight;
         if (!isFar && !crossesNode(figure, *subject, {start, end}))
-            addTail(box, place, target, card.ink);
+            addTail(box, shapeOfTail(place, target), card.ink);
         addHighlight(figure, std::string(subject->id.key()));
     }
     // While the run goes on, a message that passes nearby does without its label.
